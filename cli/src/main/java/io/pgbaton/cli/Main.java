@@ -80,15 +80,15 @@ public final class Main {
      * waits for {@code node prepare}.
      */
     static CommandLine commandLine(
-            CommandServices external, PrintWriter out, PrintWriter err, String... words) {
+            CommandServices external, PrintWriter out, PrintWriter err, String... arguments) {
         Pgbaton root = new Pgbaton(external, out, err);
         Map<String, Supplier<Object>> commands = commands(root);
         Set<String> named = new LinkedHashSet<>(commands.keySet());
-        named.retainAll(Arrays.asList(words));
+        named.retainAll(Arrays.asList(arguments));
         boolean all =
                 named.isEmpty()
                         || named.contains("completion")
-                        || !Collections.disjoint(HELP, Arrays.asList(words));
+                        || !Collections.disjoint(HELP, Arrays.asList(arguments));
         CommandLine line = new CommandLine(root);
         commands.forEach(
                 (name, command) -> {

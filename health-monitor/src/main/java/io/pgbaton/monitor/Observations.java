@@ -151,16 +151,16 @@ final class Observations {
 
         // Read the counter before the observations, so that a concurrent change is reported twice
         // rather than missed.
-        long news = newsSignal.count();
+        long changeCount = newsSignal.count();
         List<String> clusters = cluster == null ? null : List.of(cluster);
-        return response(vantage, at, news, overloaded, clusters);
+        return response(vantage, at, changeCount, overloaded, clusters);
     }
 
     /** Returns the latest observations of the clusters that have changed since this counter. */
     Newest changedSince(String vantage, Instant at, boolean overloaded, long known) {
-        long news = newsSignal.count();
-        List<String> clusters = known < 0 || known > news ? null : newsSignal.changedSince(known);
-        return response(vantage, at, news, overloaded, clusters);
+        long changeCount = newsSignal.count();
+        List<String> clusters = known < 0 || known > changeCount ? null : newsSignal.changedSince(known);
+        return response(vantage, at, changeCount, overloaded, clusters);
     }
 
     /**
@@ -176,7 +176,7 @@ final class Observations {
             String coordinator,
             Set<String> busy,
             long known) {
-        long news = newsSignal.count();
+        long changeCount = newsSignal.count();
         long last = lastSequence();
         List<String> clusters = demand.clustersOf(coordinator, busy);
         ToLongFunction<String> after =
@@ -185,7 +185,7 @@ final class Observations {
         return new Newest(
                 vantage,
                 at,
-                news,
+                changeCount,
                 last,
                 overloaded,
                 clusters,
@@ -197,13 +197,13 @@ final class Observations {
     private Newest response(
             String vantage,
             Instant at,
-            long news,
+            long changeCount,
             boolean overloaded,
             @Nullable List<String> clusters) {
         return new Newest(
                 vantage,
                 at,
-                news,
+                changeCount,
                 null,
                 overloaded,
                 clusters,

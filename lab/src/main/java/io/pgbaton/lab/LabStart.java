@@ -259,12 +259,12 @@ final class LabStart {
         if (nodes.size() < 2) {
             return;
         }
-        ClusterInspector look = new ClusterInspector(nodes);
+        ClusterInspector inspector = new ClusterInspector(nodes);
         Await.until(
                 "the standbys to stream from " + nodes.getFirst().name(),
                 STREAMS,
                 Duration.ofMillis(25),
-                () -> look.streamingFrom(nodes.getFirst()) == nodes.size() - 1);
+                () -> inspector.streamingFrom(nodes.getFirst()) == nodes.size() - 1);
     }
 
     private static void requireFreePorts(Server server) {
@@ -282,19 +282,19 @@ final class LabStart {
     }
 
     private static LabFailure died(Server server, Path log) {
-        String words;
+        String message;
         try {
             List<String> lines = Files.readAllLines(log);
-            words =
+            message =
                     String.join(
                             "\n",
                             lines.subList(
                                     Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()));
         } catch (IOException e) {
-            words = "(its log cannot be read: " + e.getMessage() + ")";
+            message = "(its log cannot be read: " + e.getMessage() + ")";
         }
         return new LabFailure(
                 server.name() + " exited during startup",
-                "End of its log:\n" + words + "\nFull log: " + RunFolder.seenFromOutside(log));
+                "End of its log:\n" + message + "\nFull log: " + RunFolder.seenFromOutside(log));
     }
 }

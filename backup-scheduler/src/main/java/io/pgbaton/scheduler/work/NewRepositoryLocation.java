@@ -51,8 +51,8 @@ final class NewRepositoryLocation {
     }
 
     /** Returns whether a full backup is due now, regardless of the schedule. */
-    boolean needsFirstBackup(Backup backup, @Nullable Versioned<MajorUpgrade> order) {
-        if (!immediate && (order == null || !order.value().moved())) {
+    boolean needsFirstBackup(Backup backup, @Nullable Versioned<MajorUpgrade> request) {
+        if (!immediate && (request == null || !request.value().moved())) {
             return false;
         }
         if (!backup.equals(known) && !clock.instant().isBefore(next)) {

@@ -57,12 +57,12 @@ record RepositoryBackup(
         if (run.incremental() && taken.full()) {
             remarks.add("a full backup, because there is no usable base for an incremental one");
         }
-        String besides = expireOldBackups(tool, repository);
+        String additional = expireOldBackups(tool, repository);
         tell(taken);
         String label = taken.label() + " of " + source + place;
         return label
                 + (remarks.isEmpty() ? "" : " (" + String.join("; ", remarks) + ")")
-                + (besides.isEmpty() ? "" : "; " + besides);
+                + (additional.isEmpty() ? "" : "; " + additional);
     }
 
     private Optional<TakenBackup> ofEarlierTry(BackupTool tool) {

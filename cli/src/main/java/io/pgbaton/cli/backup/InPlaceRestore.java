@@ -191,10 +191,10 @@ record InPlaceRestore(Pgbaton root, Store store, String cluster, TypedConfirmati
     }
 
     private int end(Restoration ended) {
-        boolean good = ended.state() == Restoration.State.DONE;
+        boolean succeeded = ended.state() == Restoration.State.DONE;
         if (root.json()) {
             root.printJson(ended);
-        } else if (good) {
+        } else if (succeeded) {
             root.out().println("cluster " + cluster + ": restored; " + ended.answer());
         } else {
             root.err()
@@ -204,10 +204,10 @@ record InPlaceRestore(Pgbaton root, Store store, String cluster, TypedConfirmati
                                     + " did not complete: "
                                     + ended.answer());
         }
-        if (good) {
+        if (succeeded) {
             backup(ended.author());
         }
-        return good ? 0 : 1;
+        return succeeded ? 0 : 1;
     }
 
     /**

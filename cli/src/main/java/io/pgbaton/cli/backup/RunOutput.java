@@ -31,10 +31,10 @@ final class RunOutput {
 
     /** Prints the result and returns the exit status. */
     int printResult(BackupRun run) {
-        boolean good = run.state() == BackupRun.State.DONE;
+        boolean succeeded = run.state() == BackupRun.State.DONE;
         if (root.json()) {
             root.printJson(run);
-        } else if (good) {
+        } else if (succeeded) {
             root.out().println("cluster " + cluster + ": " + result(run));
         } else {
             root.out().flush();
@@ -43,7 +43,7 @@ final class RunOutput {
                             "pgbaton: the %s of %s failed: %s"
                                     .formatted(kind.label(), cluster, run.answer()));
         }
-        return good ? 0 : 1;
+        return succeeded ? 0 : 1;
     }
 
     private String result(BackupRun run) {

@@ -95,18 +95,18 @@ final class FailoverOutput {
 
     /** Prints the result and returns the exit status. */
     int printResult(ForcedFailoverRequest request) {
-        boolean good = request.state() == ForcedFailoverRequest.State.DONE || isFeasible(request);
+        boolean succeeded = request.state() == ForcedFailoverRequest.State.DONE || isFeasible(request);
         if (root.json()) {
             root.printJson(request);
-            return good ? 0 : 1;
+            return succeeded ? 0 : 1;
         }
         FailoverReport report = request.report();
         switch (request.state()) {
             case DONE -> root.out().println("cluster " + cluster + ": done: " + request.answer());
             case CHECKED ->
-                    (good ? root.out() : root.err())
+                    (succeeded ? root.out() : root.err())
                             .println(
-                                    good
+                                    succeeded
                                             ? "cluster "
                                                     + cluster
                                                     + ": a forced failover is possible"
@@ -130,7 +130,7 @@ final class FailoverOutput {
                     throw new IllegalStateException("request has not ended: " + request);
         }
         root.out().flush();
-        return good ? 0 : 1;
+        return succeeded ? 0 : 1;
     }
 
     private void tell(String what, ForcedFailoverRequest request) {

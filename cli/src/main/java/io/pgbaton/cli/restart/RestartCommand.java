@@ -126,7 +126,7 @@ public final class RestartCommand extends OperationCommand {
     }
 
     private int end(String cluster, RestartRequest request) {
-        boolean good =
+        boolean succeeded =
                 switch (request.state()) {
                     case DONE, CHECKED -> true;
                     case CANCELLED -> cancel;
@@ -134,7 +134,7 @@ public final class RestartCommand extends OperationCommand {
                 };
         if (top().json()) {
             top().printJson(request);
-            return good ? 0 : 1;
+            return succeeded ? 0 : 1;
         }
         progress(request);
         String answer = request.answer();
@@ -153,8 +153,8 @@ public final class RestartCommand extends OperationCommand {
                     case ASKED, RUNNING ->
                             throw new IllegalStateException("request has not ended: " + request);
                 };
-        (good ? top().out() : top().err())
-                .println((good ? "cluster " + cluster + ": " : "pgbaton: ") + output);
-        return good ? 0 : 1;
+        (succeeded ? top().out() : top().err())
+                .println((succeeded ? "cluster " + cluster + ": " : "pgbaton: ") + output);
+        return succeeded ? 0 : 1;
     }
 }

@@ -142,10 +142,10 @@ final class TakeCommand extends ClusterCommand {
     }
 
     private int end(SiteActivationRequest request, String here) {
-        boolean good = request.state() == SiteActivationRequest.State.DONE || could(request);
+        boolean succeeded = request.state() == SiteActivationRequest.State.DONE || could(request);
         if (top().json()) {
             top().printJson(request);
-        } else if (good) {
+        } else if (succeeded) {
             top().out()
                     .println(
                             request.state() == SiteActivationRequest.State.DONE
@@ -167,7 +167,7 @@ final class TakeCommand extends ClusterCommand {
                                             Objects.requireNonNullElseGet(
                                                     request.answer(), () -> objections(request))));
         }
-        return good ? 0 : 1;
+        return succeeded ? 0 : 1;
     }
 
     private static String done(SiteActivationRequest request) {

@@ -54,10 +54,10 @@ final class SwitchoverOutput {
 
     /** Prints the result and returns the exit status. */
     int printResult(SwitchoverRequest request) {
-        boolean good = request.state() == SwitchoverRequest.State.DONE || isFeasible(request);
+        boolean succeeded = request.state() == SwitchoverRequest.State.DONE || isFeasible(request);
         if (root.json()) {
             root.printJson(request);
-            return good ? 0 : 1;
+            return succeeded ? 0 : 1;
         }
         printReport(request);
         root.out().flush();
@@ -70,9 +70,9 @@ final class SwitchoverOutput {
                                     "cluster %s: %s is primary in epoch %s"
                                             .formatted(cluster, to, request.epoch()));
             case CHECKED ->
-                    (good ? root.out() : root.err())
+                    (succeeded ? root.out() : root.err())
                             .println(
-                                    good
+                                    succeeded
                                             ? "cluster %s: no%s blockers for a switchover"
                                                     .formatted(
                                                             cluster,
@@ -90,7 +90,7 @@ final class SwitchoverOutput {
             case ASKED, RUNNING ->
                     throw new IllegalStateException("request has not ended: " + request);
         }
-        return good ? 0 : 1;
+        return succeeded ? 0 : 1;
     }
 
     private void tell(String what, SwitchoverRequest request) {

@@ -147,9 +147,9 @@ abstract class StepCommand extends ClusterCommand {
          */
         @Override
         void confirm(UpgradeRequests upgrades, String cluster) {
-            Optional<MajorUpgrade> order =
+            Optional<MajorUpgrade> upgrade =
                     upgrades.newest().filter(found -> found.moved() && !found.hasEnded());
-            if (order.isEmpty()) {
+            if (upgrade.isEmpty()) {
                 return;
             }
             if (!top().json()) {
@@ -157,7 +157,7 @@ abstract class StepCommand extends ClusterCommand {
                         .println(
                                 "the PostgreSQL %d data will be deleted on: %s%nyou cannot switch back afterwards"
                                         .formatted(
-                                                order.get().inactiveVersion(), nodes(order.get())));
+                                                upgrade.get().inactiveVersion(), nodes(upgrade.get())));
                 top().out().flush();
             }
             confirmation.require(top(), cluster);

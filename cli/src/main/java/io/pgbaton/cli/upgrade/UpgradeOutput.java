@@ -51,16 +51,16 @@ final class UpgradeOutput {
     }
 
     /** Prints the result and returns the exit status. */
-    int printResult(MajorUpgrade upgrade, boolean good) {
+    int printResult(MajorUpgrade upgrade, boolean succeeded) {
         progress.updatePercent(Optional::empty);
         if (root.json()) {
             root.printJson(upgrade);
         } else {
-            (good ? root.out() : root.err())
+            (succeeded ? root.out() : root.err())
                     .println(
-                            (good ? "cluster " + cluster + ": " : "pgbaton: ")
+                            (succeeded ? "cluster " + cluster + ": " : "pgbaton: ")
                                     + upgrade.describe());
         }
-        return good ? 0 : 1;
+        return succeeded ? 0 : 1;
     }
 }

@@ -44,12 +44,12 @@ public final class EvidenceFeed {
     private final Map<String, Answer> answers = new HashMap<>();
     private final Map<String, Long> reportedAt = new HashMap<>();
     private final LongSupplier nanoTime;
-    private long news;
+    private long changeCount;
     private Activity activity = Activity.DISTURBED;
     private String primary = "";
 
     /** Whether the evidence was calm when it last changed. */
-    private boolean calm;
+    private boolean idle;
 
     /** What the decider found in its last round. */
     public enum Activity {
@@ -106,8 +106,8 @@ public final class EvidenceFeed {
 
     private void wakeUnlessIdle() {
         boolean wasIdle = isIdle();
-        calm = CalmEvidence.of(observations.at(nanoTime.getAsLong()), primary).isPresent();
-        if (!wasIdle || !calm) {
+        idle = CalmEvidence.of(observations.at(nanoTime.getAsLong()), primary).isPresent();
+        if (!wasIdle || !idle) {
             wake();
         }
     }
@@ -119,13 +119,13 @@ public final class EvidenceFeed {
         activity = found;
         if (!judged.equals(primary)) {
             primary = judged;
-            calm = CalmEvidence.of(observations.at(nanoTime.getAsLong()), primary).isPresent();
+            idle = CalmEvidence.of(observations.at(nanoTime.getAsLong()), primary).isPresent();
         }
     }
 
     /** Returns whether the cluster has only routine work, and no sign of a failure. */
     public synchronized boolean isIdle() {
-        return activity == Activity.IDLE && calm;
+        return activity == Activity.IDLE && idle;
     }
 
     /** Records that a vantage's monitor has reported itself as overloaded. */
@@ -194,7 +194,7 @@ public final class EvidenceFeed {
 
     /** Wakes the threads that wait in {@link #await}, so that they check again. */
     public synchronized void wake() {
-        news++;
+        changeCount++;
         notifyAll();
     }
 
@@ -204,13 +204,13 @@ public final class EvidenceFeed {
      */
     public synchronized long await(long known, Duration bound) throws InterruptedException {
         long deadline = System.nanoTime() + bound.toNanos();
-        while (news == known) {
+        while (changeCount == known) {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (left <= 0) {
                 break;
             }
             wait(left);
         }
-        return news;
+        return changeCount;
     }
 }

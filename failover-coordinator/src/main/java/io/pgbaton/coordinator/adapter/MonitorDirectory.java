@@ -116,11 +116,11 @@ public final class MonitorDirectory {
         if (cause == null) {
             reported.remove(monitor.address());
         } else if (cause instanceof ServiceRefusal refusal) {
-            String words = String.valueOf(refusal.getMessage());
-            if (!words.equals(reported.put(monitor.address(), words))) {
+            String message = String.valueOf(refusal.getMessage());
+            if (!message.equals(reported.put(monitor.address(), message))) {
                 LOG.warnf(
                         "cannot poll health-monitor vantage=%s address=%s reason=it %s",
-                        monitor.vantage(), monitor.address(), words);
+                        monitor.vantage(), monitor.address(), message);
             }
         }
     }

@@ -115,17 +115,17 @@ public final class ObservationLongPoll implements AutoCloseable {
             asked.remove(monitor);
             return;
         }
-        Long news = answer.news();
+        Long changeCount = answer.news();
         try {
             sink.handleResponse(monitor.vantage(), null, askedNanos, answer);
         } catch (RuntimeException e) {
             LOG.errorf(e, "failed to process observations vantage=%s", monitor.vantage());
-            news = null;
+            changeCount = null;
         }
-        if (news == null) {
+        if (changeCount == null) {
             after(RETRY_DELAY, () -> asked.remove(monitor));
         } else {
-            long known = news;
+            long known = changeCount;
             after(BATCH_DELAY, () -> ask(monitor, known));
         }
     }

@@ -43,7 +43,7 @@ final class ComponentWatch {
     private record Registered(
             Map<String, String> monitors,
             List<Member> coordinators,
-            Set<String> poolsUnled,
+            Set<String> unroutedPools,
             Map<String, PoolRecord> pools,
             boolean unreported) {}
 
@@ -187,15 +187,15 @@ final class ComponentWatch {
         decider.pools()
                 .reachabilityByPool()
                 .forEach(
-                        (pool, sight) -> {
-                            if (!sight.reachable()) {
-                                down.put(pool, sight.detail());
+                        (pool, reachability) -> {
+                            if (!reachability.reachable()) {
+                                down.put(pool, reachability.detail());
                             }
-                            if (sight.shut() != null) {
-                                shut.put(pool, sight.shut());
+                            if (reachability.shut() != null) {
+                                shut.put(pool, reachability.shut());
                             }
                             List<String> held =
-                                    pausedByOthers(pool, sight.paused(), topology, suspected);
+                                    pausedByOthers(pool, reachability.paused(), topology, suspected);
                             if (!held.isEmpty()) {
                                 paused.put(pool, held);
                             }
@@ -208,7 +208,7 @@ final class ComponentWatch {
                 health.unreachable(),
                 filling,
                 learners,
-                registered.poolsUnled(),
+                registered.unroutedPools(),
                 registered.unreported(),
                 decider.events().deliveryError().orElse(null),
                 down,

@@ -37,7 +37,7 @@ final class LastingFindings {
     private final Store store;
     private final RecoveryContext context;
     private final LongSupplier nanoTime;
-    private final Map<Subject, Spell> spells = new HashMap<>();
+    private final Map<Subject, Spell> periods = new HashMap<>();
     private @Nullable Long checkedAt;
 
     /** A clock in nanoseconds that advances only while checks run. */
@@ -87,19 +87,19 @@ final class LastingFindings {
         }
         if (!current.equals(epoch)) {
             epoch = current;
-            spells.values().removeIf(spell -> !spell.reported());
+            periods.values().removeIf(spell -> !spell.reported());
         }
         found.forEach(finding -> lasts(finding, now));
-        spells.entrySet().removeIf(entry -> isOver(entry.getKey(), entry.getValue(), now));
+        periods.entrySet().removeIf(entry -> isOver(entry.getKey(), entry.getValue(), now));
     }
 
     private void lasts(Finding finding, long now) {
         Subject subject = new Subject(finding.kind(), finding.subject());
-        Spell before = spells.getOrDefault(subject, new Spell(observed, now, false));
+        Spell before = periods.getOrDefault(subject, new Spell(observed, now, false));
         boolean reported =
                 before.reported()
                         || observed - before.since() >= finding.kind().firingDelay().toNanos();
-        spells.put(subject, new Spell(before.since(), now, reported));
+        periods.put(subject, new Spell(before.since(), now, reported));
         if (reported) {
             alert(subject)
                     .raise(
@@ -128,7 +128,7 @@ final class LastingFindings {
                 FiringAlert stands = store.read(entry, FiringAlert.class).value();
                 for (Finding.Kind kind : Finding.Kind.values()) {
                     if (kind.alert().matches(stands)) {
-                        spells.put(
+                        periods.put(
                                 new Subject(kind, stands.subject()),
                                 new Spell(observed, now, true));
                     }

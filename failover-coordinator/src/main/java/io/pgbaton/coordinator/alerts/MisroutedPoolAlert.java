@@ -70,10 +70,10 @@ public final class MisroutedPoolAlert {
                         .map(found -> found.value())
                         .orElse(null);
         Alert alert = new Alert(context, pool, AlertKind.POOL_NOT_FOLLOWING);
-        boolean led = applied != null && applied.epoch().compareTo(topology.epoch()) >= 0;
+        boolean routed = applied != null && applied.epoch().compareTo(topology.epoch()) >= 0;
         // Each epoch is timed separately: a pool is behind for a moment after every role change.
-        Duration behind = timers.track(pool, led ? null : topology.epoch());
-        if (led) {
+        Duration behind = timers.track(pool, routed ? null : topology.epoch());
+        if (routed) {
             alert.clear();
         } else if (behind.compareTo(TIMEOUT) >= 0) {
             alert.raise(Severity.CRITICAL, text(pool, applied, topology));

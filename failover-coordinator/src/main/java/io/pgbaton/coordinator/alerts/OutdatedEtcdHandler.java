@@ -35,7 +35,7 @@ public final class OutdatedEtcdHandler {
     private final Refusals refusals;
     private final Timers timers;
     private final UnknownPromises promises = new UnknownPromises();
-    private Optional<Consent> heard = Optional.empty();
+    private Optional<Consent> received = Optional.empty();
 
     /**
      * @param nanoTime a monotonic clock
@@ -70,9 +70,9 @@ public final class OutdatedEtcdHandler {
         Optional<Consent> consent =
                 journalStore.requests().consent().filter(c -> c.validAt(context.clock().instant()));
         if (consent.isPresent()) {
-            if (!consent.equals(heard)) {
+            if (!consent.equals(received)) {
                 refusals.forceNextReport();
-                heard = consent;
+                received = consent;
             }
             return Optional.of(new Adoption(context, journalStore).resume(consent.get().author()));
         }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cached returns a view of etcd for periodic reads; no decision may depend on it
  * @param fleet the limit on automatic failovers across all clusters
- * @param leaderAway moves etcd's leader off the given host; best effort
+ * @param moveEtcdLeader moves etcd's leader off the given host; best effort
  * @param pods the nodes' Kubernetes pods, or null if the nodes are not pods
  */
 public record DeciderContext(
@@ -53,7 +53,7 @@ public record DeciderContext(
         Timing timing,
         EventSink events,
         Clock clock,
-        Consumer<String> leaderAway,
+        Consumer<String> moveEtcdLeader,
         @Nullable NodePods pods,
         RoutineLogins routineLogins,
         PermittedPrograms programs) {
@@ -70,7 +70,7 @@ public record DeciderContext(
             Timing timing,
             EventSink events,
             Clock clock,
-            Consumer<String> leaderAway) {
+            Consumer<String> moveEtcdLeader) {
         this(
                 cluster,
                 store,
@@ -83,7 +83,7 @@ public record DeciderContext(
                 timing,
                 events,
                 clock,
-                leaderAway,
+                moveEtcdLeader,
                 null,
                 new RoutineLogins(System::nanoTime),
                 PermittedPrograms.ALL);
@@ -103,7 +103,7 @@ public record DeciderContext(
                 timing,
                 events,
                 clock,
-                leaderAway,
+                moveEtcdLeader,
                 pods,
                 routineLogins,
                 programs);

@@ -61,7 +61,7 @@ final class StreamingEngine implements ActiveSiteEngine {
     private final ReadinessWatch readiness;
     private final SealDiagnosis diagnosis;
     private final OutcomeHandler outcomes;
-    private boolean calm;
+    private boolean idle;
 
     StreamingEngine(
             DeciderContext decider,
@@ -107,7 +107,7 @@ final class StreamingEngine implements ActiveSiteEngine {
 
     @Override
     public boolean wasHealthy() {
-        return calm;
+        return idle;
     }
 
     @Override
@@ -141,7 +141,7 @@ final class StreamingEngine implements ActiveSiteEngine {
 
     @Override
     public void runRound(Topology topology, @Nullable Journal open) {
-        calm = false;
+        idle = false;
         Evidence seen = decider.evidence().snapshot();
         Evidence evidence = open == null ? outcomes.withoutObsolete(seen) : seen;
         Round round =
@@ -252,8 +252,8 @@ final class StreamingEngine implements ActiveSiteEngine {
             maintenance.repairStandbysAndRule(topology, evidence);
         }
         maintenance.fenceStrayPrimaries(topology, evidence);
-        calm = judgement.verdict() instanceof Verdict.Healthy;
-        if (calm) {
+        idle = judgement.verdict() instanceof Verdict.Healthy;
+        if (idle) {
             reporter.updateOutlook(
                     topology,
                     evidence,

@@ -78,7 +78,7 @@ final class Term implements Runnable {
     private long storeRevision;
     private long warmAt = System.nanoTime();
     private final long sightedBy = System.nanoTime() + FIRST_OBSERVATION_WAIT.toNanos();
-    private boolean calm;
+    private boolean idle;
     private boolean waiting;
     private long observedBy = System.nanoTime();
     private long changedAt = System.nanoTime();
@@ -152,7 +152,7 @@ final class Term implements Runnable {
     private void serve(Runnable advance) {
         progress = advance;
         boolean loaded = false;
-        long news = 0;
+        long changeCount = 0;
         while (!ended && lease.remaining().isPositive()) {
             advance.run();
             try {
@@ -171,9 +171,9 @@ final class Term implements Runnable {
                                     activity(),
                                     journalStore.topology().map(Topology::primary).orElse(""));
                 }
-                long known = news;
-                news = decider.evidence().await(known, tick());
-                if (news != known) {
+                long known = changeCount;
+                changeCount = decider.evidence().await(known, tick());
+                if (changeCount != known) {
                     changedAt = System.nanoTime();
                 }
             } catch (StepGuard.LeadershipLost e) {
@@ -232,7 +232,7 @@ final class Term implements Runnable {
     }
 
     private Duration tick() {
-        if (!calm) {
+        if (!idle) {
             return waiting || awaitsEvidence() ? WAITING_TICK : TICK;
         }
         if (!decider.evidence().isIdle()) {
@@ -258,7 +258,7 @@ final class Term implements Runnable {
 
     private Activity activity() {
         ClusterView view = decider.view().orElse(null);
-        if (!calm || view == null || needsPromptEvidence(view)) {
+        if (!idle || view == null || needsPromptEvidence(view)) {
             return Activity.DISTURBED;
         }
         return hasOperation(view) ? Activity.BUSY : Activity.IDLE;
@@ -288,8 +288,8 @@ final class Term implements Runnable {
     }
 
     private void round() {
-        boolean wasCalm = calm;
-        calm = false;
+        boolean wasCalm = idle;
+        idle = false;
         Optional<ClusterView> view = decider.view();
         if (view.isEmpty() || view.get().spec() == null) {
             return;
@@ -325,7 +325,7 @@ final class Term implements Runnable {
         Journal open = journalStore.openJournal().orElse(null);
         if (open == null ? sighted(view.get().spec()) : due()) {
             now.runRound(topology.get(), open);
-            calm = now.wasHealthy();
+            idle = now.wasHealthy();
         }
     }
 
@@ -379,13 +379,13 @@ final class Term implements Runnable {
     }
 
     private Engine streaming(RecoveryContext context) {
-        Supplier<ActiveSiteEngine> home =
+        Supplier<ActiveSiteEngine> activeSite =
                 () -> new StreamingEngine(decider, context, journalStore, lease);
         if (context.spec().sites() != null) {
-            return new SiteEngine(decider, context, journalStore, home);
+            return new SiteEngine(decider, context, journalStore, activeSite);
         }
         SiteEngine.clearSiteAlerts(context, journalStore);
-        return home.get();
+        return activeSite.get();
     }
 
     private boolean due() {

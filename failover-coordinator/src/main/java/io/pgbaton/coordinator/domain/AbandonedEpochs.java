@@ -104,14 +104,14 @@ public record AbandonedEpochs(Topology topology, Collection<EpochRecord> epochs)
      * the exception [H7]: they never can, and are rebuilt before the seal.
      *
      * @param nodes all declared nodes
-     * @param standing the nodes that run as a primary on the sealed timeline: the old primary, and
+     * @param remaining the nodes that run as a primary on the sealed timeline: the old primary, and
      *     candidates that were restarted after being killed in mid-promotion [T10]
      */
     public boolean mayReadopt(
             String oldPrimary,
             Collection<Revoked> revoked,
             Collection<String> nodes,
-            Set<String> standing) {
+            Set<String> remaining) {
         List<EpochRecord> records = Quorum.unsealed(topology, epochs);
         List<EpochRecord> counting =
                 records.stream().filter(EpochRecord::mayHaveAcknowledged).toList();
@@ -120,20 +120,20 @@ public record AbandonedEpochs(Topology topology, Collection<EpochRecord> epochs)
                         || isReadoptionOf(oldPrimary, counting.getLast())
                         || allOtherNodesRevoked(oldPrimary, records, revoked, nodes)
                                 && candidatesAcknowledgedNothing(
-                                        oldPrimary, counting, revoked, standing);
+                                        oldPrimary, counting, revoked, remaining);
         return hasAll
                 && (records.isEmpty()
                         || isReadoptionOf(oldPrimary, records.getLast())
-                        || goesOnWithout(records, standing));
+                        || goesOnWithout(records, remaining));
     }
 
-    private boolean goesOnWithout(List<EpochRecord> records, Set<String> standing) {
+    private boolean goesOnWithout(List<EpochRecord> records, Set<String> remaining) {
         Set<String> left = new TreeSet<>(topology.rule().voters());
         records.stream()
                 .map(EpochRecord::rule)
                 .filter(Objects::nonNull)
                 .map(QuorumRule::primary)
-                .filter(candidate -> !standing.contains(candidate))
+                .filter(candidate -> !remaining.contains(candidate))
                 .forEach(left::remove);
         return topology.rule().acknowledgedBy(left);
     }
@@ -175,9 +175,9 @@ public record AbandonedEpochs(Topology topology, Collection<EpochRecord> epochs)
             String oldPrimary,
             List<EpochRecord> records,
             Collection<Revoked> revoked,
-            Set<String> standing) {
+            Set<String> remaining) {
         Set<String> names = names(revoked);
-        if (standing.contains(oldPrimary)) {
+        if (remaining.contains(oldPrimary)) {
             names.add(oldPrimary);
         }
         return records.stream()

@@ -93,11 +93,11 @@ public final class AsyncDataLossEstimate {
     private static Optional<String> answeringVantage(
             ClusterSpec spec, Evidence evidence, String node) {
         return evidence.of(node).entrySet().stream()
-                .filter(sight -> sight.getValue().fresh())
+                .filter(observation -> observation.getValue().fresh())
                 .filter(
-                        sight ->
-                                sight.getValue().alive()
-                                        || sight.getValue()
+                        observation ->
+                                observation.getValue().alive()
+                                        || observation.getValue()
                                                 .restarting(spec.failover().restartGrace()))
                 .map(Map.Entry::getKey)
                 .min(Comparator.naturalOrder());

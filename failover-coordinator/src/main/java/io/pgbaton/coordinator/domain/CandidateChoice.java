@@ -193,9 +193,9 @@ public final class CandidateChoice {
      * region first, then priority, then name.
      */
     public static Comparator<String> preference(ClusterSpec spec, String oldPrimary) {
-        String home = spec.node(oldPrimary).map(ClusterSpec.Node::region).orElse("");
+        String homeRegion = spec.node(oldPrimary).map(ClusterSpec.Node::region).orElse("");
         return Comparator.<String, Boolean>comparing(
-                        node -> !spec.nodeOrThrow(node).region().equals(home))
+                        node -> !spec.nodeOrThrow(node).region().equals(homeRegion))
                 .thenComparing(node -> -spec.nodeOrThrow(node).priority())
                 .thenComparing(Comparator.naturalOrder());
     }

@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
  * side effects.
  *
  * @param oldPrimary the node whose region is preferred
- * @param heard the standbys whose WAL positions are compared
+ * @param responding the standbys whose WAL positions are compared
  * @param known returns a node's eligibility apart from its WAL position
  */
 record Candidates(
         ClusterSpec spec,
         String oldPrimary,
-        SortedMap<String, NodeState> heard,
+        SortedMap<String, NodeState> responding,
         Function<String, Eligibility> known) {
 
     Candidates {
-        heard = new TreeMap<>(heard);
+        responding = new TreeMap<>(responding);
     }
 
     /** Returns why a node cannot be promoted, or empty if it can. */
     Optional<String> objection(String node) {
         Eligibility eligibility = known.apply(node);
-        if (heard.containsKey(node)) {
+        if (responding.containsKey(node)) {
             SortedMap<String, WalPosition> logs = new TreeMap<>();
-            heard.forEach((name, state) -> logs.put(name, Eligibility.position(state)));
+            responding.forEach((name, state) -> logs.put(name, Eligibility.position(state)));
             eligibility.requireFurthest(logs);
         }
         return eligibility.objection();
@@ -48,7 +48,7 @@ record Candidates(
      * @return the node, or null if none can be promoted
      */
     @Nullable String best(@Nullable String wanted) {
-        return heard.keySet().stream()
+        return responding.keySet().stream()
                 .filter(node -> wanted == null || node.equals(wanted))
                 .filter(node -> objection(node).isEmpty())
                 .min(CandidateChoice.preference(spec, oldPrimary))
@@ -57,7 +57,7 @@ record Candidates(
 
     /** Returns the end of a node's WAL as text for operators. */
     String walEndText(String node) {
-        return Optional.ofNullable(heard.get(node))
+        return Optional.ofNullable(responding.get(node))
                 .flatMap(LastAnswer::endOf)
                 .map(Lsn::toString)
                 .orElse("an unknown position");

@@ -65,14 +65,14 @@ public final class Eligibility {
         if (found.isEmpty()) {
             return eligibility.require(false, Objection.NOT_DECLARED);
         }
-        String home = spec.node(oldPrimary).map(ClusterSpec.Node::region).orElse("");
+        String homeRegion = spec.node(oldPrimary).map(ClusterSpec.Node::region).orElse("");
         String region = found.get().region();
         boolean anywhere =
                 mandate.requestedByOperator()
                         || spec.failover().region() != ClusterSpec.Region.SAME;
         return eligibility
                 .require(found.get().promotable(), Objection.NOT_PROMOTABLE)
-                .require(anywhere || region.equals(home), Objection.ABROAD, region, home);
+                .require(anywhere || region.equals(homeRegion), Objection.ABROAD, region, homeRegion);
     }
 
     /**
@@ -261,8 +261,8 @@ public final class Eligibility {
         return against.values().stream().findFirst();
     }
 
-    private Eligibility require(boolean fine, Objection objection, Object... details) {
-        if (!fine) {
+    private Eligibility require(boolean eligible, Objection objection, Object... details) {
+        if (!eligible) {
             against.put(objection, objection.text(details));
         }
         return this;

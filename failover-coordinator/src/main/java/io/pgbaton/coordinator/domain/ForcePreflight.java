@@ -112,13 +112,13 @@ public record ForcePreflight(
     }
 
     private Candidates candidates(SortedMap<String, NodeState> standbys, boolean votersOnly) {
-        SortedMap<String, NodeState> heard = new TreeMap<>(standbys);
+        SortedMap<String, NodeState> responding = new TreeMap<>(standbys);
         if (votersOnly) {
-            heard.keySet()
+            responding.keySet()
                     .removeIf(node -> rules.stream().noneMatch(r -> r.voters().contains(node)));
         }
         return new Candidates(
-                spec, topology.primary(), heard, node -> eligibility(node, votersOnly));
+                spec, topology.primary(), responding, node -> eligibility(node, votersOnly));
     }
 
     private Eligibility eligibility(String node, boolean votersOnly) {
@@ -202,12 +202,12 @@ public record ForcePreflight(
         if (evidence.state(node).filter(NodeState::inRecovery).isPresent()) {
             return new Check(name, true, "is a standby");
         }
-        Optional<String> life = signs.of(node);
-        if (life.isPresent()) {
+        Optional<String> signOfLife = signs.of(node);
+        if (signOfLife.isPresent()) {
             return new Check(
                     name,
                     false,
-                    life.get()
+                    signOfLife.get()
                             + ", so it could keep committing with the missing voters; stop it first");
         }
         if (signs.provenDown(node)) {
@@ -239,7 +239,7 @@ public record ForcePreflight(
         if (to != null) {
             return new Check("candidate", true, to + " has WAL up to " + candidates.walEndText(to));
         }
-        Collection<String> asked = wanted == null ? candidates.heard().keySet() : List.of(wanted);
+        Collection<String> asked = wanted == null ? candidates.responding().keySet() : List.of(wanted);
         List<String> against = new ArrayList<>();
         asked.forEach(
                 node -> candidates.objection(node).ifPresent(o -> against.add(node + " " + o)));

@@ -124,10 +124,10 @@ public final class NextEpochOption {
         }
         Set<String> left = new TreeSet<>(topology.rule().voters());
         left.retainAll(others);
-        Set<String> heard = new TreeSet<>(others);
-        heard.add(topology.primary());
+        Set<String> responding = new TreeSet<>(others);
+        responding.add(topology.primary());
         return others.stream().allMatch(node -> followsNobody(node, evidence))
-                        && Quorum.hasEnoughRevoked(unsealed, heard)
+                        && Quorum.hasEnoughRevoked(unsealed, responding)
                         && topology.rule().acknowledgedBy(left)
                 ? Optional.of(
                         "no standby can replicate from %s, so %s is reinstated as the primary; check the replication login at %s (password file, pg_hba.conf, certificates) in the logs of %s"

@@ -51,7 +51,7 @@ public sealed interface NextStep {
      * @param topology the current topology
      * @param epochs all recorded epochs
      * @param open the open journal, or null if no recovery is in progress
-     * @param inVain how long the journal's current phase has been retried without progress
+     * @param unanswered how long the journal's current phase has been retried without progress
      * @param promoting whether the candidate's promotion was found in progress in this phase
      * @param convicted whether the topology's primary is convicted; relevant only if no journal is
      *     open
@@ -61,7 +61,7 @@ public sealed interface NextStep {
             Topology topology,
             List<EpochRecord> epochs,
             @Nullable Journal open,
-            Duration inVain,
+            Duration unanswered,
             boolean promoting,
             Evidence evidence,
             boolean convicted) {
@@ -99,7 +99,7 @@ public sealed interface NextStep {
         if (candidate != null && isStillPromoting(seen, candidate)) {
             return Optional.empty();
         }
-        boolean stuck = seen.inVain().compareTo(STALL_TIMEOUT) > 0;
+        boolean stuck = seen.unanswered().compareTo(STALL_TIMEOUT) > 0;
         if ((isGone(seen, needed) || stuck) && hasOtherWay(seen, needed)) {
             return Optional.of(
                     needed + " is unreachable or makes no progress; another node can be promoted");
@@ -109,7 +109,7 @@ public sealed interface NextStep {
                         ? NextEpochOption.of(
                                 seen.spec(), topology, seen.epochs(), open, seen.evidence())
                         : Optional.empty();
-        return option.isPresent() || seen.inVain().compareTo(UNFOLLOWED) <= 0
+        return option.isPresent() || seen.unanswered().compareTo(UNFOLLOWED) <= 0
                 ? option
                 : NextEpochOption.rollBackToOldPrimary(
                         seen.spec(), topology, seen.epochs(), open, seen.evidence());
@@ -122,7 +122,7 @@ public sealed interface NextStep {
      */
     private static boolean isStillPromoting(Seen seen, Journal.Candidate candidate) {
         return seen.promoting()
-                && seen.inVain().compareTo(seen.spec().failover().promotionTimeout()) <= 0
+                && seen.unanswered().compareTo(seen.spec().failover().promotionTimeout()) <= 0
                 && !isGone(seen, candidate.node())
                 && seen.evidence()
                         .state(candidate.node())

@@ -16,7 +16,7 @@ public final class Timers {
     public static final Duration FOREVER = Duration.ofDays(36_500);
 
     private final LongSupplier nanoTime;
-    private final Map<Object, Spell> spells = new ConcurrentHashMap<>();
+    private final Map<Object, Spell> periods = new ConcurrentHashMap<>();
     private final Map<Object, Long> notBefore = new ConcurrentHashMap<>();
 
     private record Spell(Object state, long began) {}
@@ -38,12 +38,12 @@ public final class Timers {
      */
     public Duration track(Object subject, @Nullable Object state) {
         if (state == null) {
-            spells.remove(subject);
+            periods.remove(subject);
             return Duration.ZERO;
         }
         long now = nanoTime.getAsLong();
         Spell spell =
-                spells.compute(
+                periods.compute(
                         subject,
                         (s, known) ->
                                 known != null && known.state().equals(state)
@@ -57,7 +57,7 @@ public final class Timers {
      * Records nothing.
      */
     public Duration timeInState(Object subject, Object state) {
-        Spell spell = spells.get(subject);
+        Spell spell = periods.get(subject);
         return spell == null || !spell.state().equals(state)
                 ? Duration.ZERO
                 : Duration.ofNanos(nanoTime.getAsLong() - spell.began());

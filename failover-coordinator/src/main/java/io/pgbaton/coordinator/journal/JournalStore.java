@@ -172,11 +172,11 @@ public final class JournalStore {
                 journal.phase() == RecoveryPhase.ABANDONED
                         ? EpochRecord.Outcome.ABANDONED
                         : EpochRecord.Outcome.BEGUN;
-        boolean news =
+        boolean changed =
                 journal.phase() == RecoveryPhase.PROMOTING
                         || journal.phase() == RecoveryPhase.READOPTING
                         || journal.phase().terminal();
-        if (news) {
+        if (changed) {
             keys.commit(journalChange(journal), records.change(journal, outcome));
         } else {
             keys.commit(journalChange(journal));
@@ -272,7 +272,7 @@ public final class JournalStore {
         adopt(topology, without, changes);
     }
 
-    void adopt(Topology topology, Collection<String> toReclone, List<Change<?>> besides) {
+    void adopt(Topology topology, Collection<String> toReclone, List<Change<?>> additional) {
         EpochRecord first =
                 new EpochRecord(
                         topology.epoch(),
@@ -280,7 +280,7 @@ public final class JournalStore {
                         topology.rule(),
                         null,
                         List.copyOf(toReclone));
-        List<Change<?>> changes = new ArrayList<>(besides);
+        List<Change<?>> changes = new ArrayList<>(additional);
         changes.add(change(Key.topology(cluster), topology));
         changes.add(change(Key.epoch(cluster, topology.epoch()), first));
         Stream.of(Key.recovery(cluster), Key.consent(cluster), Key.putBack(cluster))

@@ -71,7 +71,7 @@ public final class Requests {
     /** Returns the progress that each node has reported for an in-place restore, by node name. */
     public Map<String, RestoreProgress> restoreProgress(Restoration restoration) {
         return keys.values(Key.restoredPrefix(cluster), RestoreProgress.class).stream()
-                .filter(its -> its.order().equals(restoration.id()))
+                .filter(progress -> progress.order().equals(restoration.id()))
                 .collect(Collectors.toMap(RestoreProgress::node, Function.identity()));
     }
 

@@ -68,7 +68,7 @@ public final class PodLabeler implements AutoCloseable {
     }
 
     private void run() {
-        long news = 0;
+        long changeCount = 0;
         while (!closed) {
             try {
                 decider.view().ifPresent(this::look);
@@ -76,22 +76,22 @@ public final class PodLabeler implements AutoCloseable {
                 LOG.warnf(e, "failed to update pod labels cluster=%s", decider.cluster());
                 tell(e.toString());
             }
-            news = pause(news);
+            changeCount = pause(changeCount);
         }
         decider.pools().setOutOfService(Set.of());
     }
 
     /** Waits until the next pass is due, and returns the evidence's update counter. */
-    private long pause(long news) {
+    private long pause(long changeCount) {
         try {
             if (decider.evidence().isIdle()) {
-                return decider.evidence().await(news, IDLE_INTERVAL);
+                return decider.evidence().await(changeCount, IDLE_INTERVAL);
             }
             Wait.sleepOrThrow(INTERVAL);
         } catch (InterruptedException e) {
             closed = true;
         }
-        return news;
+        return changeCount;
     }
 
     private void look(ClusterView view) {

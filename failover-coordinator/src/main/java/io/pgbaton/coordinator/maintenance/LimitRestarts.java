@@ -29,7 +29,7 @@ final class LimitRestarts {
     private final Executor background;
 
     /** The standbys that were restarted, and have not been seen streaming and replaying since. */
-    private final Set<String> away = new HashSet<>();
+    private final Set<String> down = new HashSet<>();
 
     /**
      * @param nanoTime a monotonic clock
@@ -47,18 +47,18 @@ final class LimitRestarts {
      *     because the others still acknowledge commits
      */
     void restartBlockedStandbys(Evidence evidence, boolean recovering) {
-        away.removeIf(node -> evidence.state(node).filter(LimitRestarts::isBack).isPresent());
+        down.removeIf(node -> evidence.state(node).filter(LimitRestarts::isBack).isPresent());
         for (ClusterSpec.Node node : context.spec().nodes()) {
             String name = node.name();
             if (!evidence.hasTooLowLimit(name)
-                    || !(recovering || away.isEmpty() || away.contains(name))) {
+                    || !(recovering || down.isEmpty() || down.contains(name))) {
                 continue;
             }
             // A pause at a later position is for another limit, and does not wait for the interval.
             String position = evidence.state(name).map(NodeState::replayLsn).orElse("");
             if (context.restart().unavailableReason().isEmpty()
                     && timers.claimIfDue(List.of(name, position), RETRY_INTERVAL)) {
-                away.add(name);
+                down.add(name);
                 background.execute(() -> restart(node));
             }
         }

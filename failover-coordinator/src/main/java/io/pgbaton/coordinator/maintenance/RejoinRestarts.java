@@ -37,7 +37,7 @@ final class RejoinRestarts {
 
     private final RecoveryContext context;
     private final Timers timers = new Timers(System::nanoTime);
-    private final Set<String> away = ConcurrentHashMap.newKeySet();
+    private final Set<String> down = ConcurrentHashMap.newKeySet();
 
     RejoinRestarts(RecoveryContext context) {
         this.context = context;
@@ -80,7 +80,7 @@ final class RejoinRestarts {
             if (fenced(state)) {
                 later(topology.epoch(), node, RestartReason.FENCED);
             } else if (StreamingStandbys.follows(context.spec(), topology, node.name(), state)) {
-                if (away.remove(node.name())) {
+                if (down.remove(node.name())) {
                     // The node has rejoined. A later problem is unrelated to that restart, and
                     // need not wait for the retry interval.
                     timers.postpone(node.name(), Duration.ZERO);
@@ -141,7 +141,7 @@ final class RejoinRestarts {
         if (!timers.claimIfDue(node.name(), RETRY_INTERVAL)) {
             return;
         }
-        away.add(node.name());
+        down.add(node.name());
         Thread.ofVirtual().name("restart-" + node.name()).start(() -> restart(epoch, node, reason));
     }
 

@@ -68,7 +68,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private static final Duration REPOINT_DELAY = Duration.ofMillis(500);
 
     private final RecoveryContext context;
-    private final Consumer<String> leaderAway;
+    private final Consumer<String> moveEtcdLeader;
     private final RejoinedNodes rejoinedNodes;
     private final HeldStandbys held;
     private final DelayedSlots slots = new DelayedSlots();
@@ -100,7 +100,7 @@ public final class StreamingMaintenance implements AutoCloseable {
             DeciderContext decider, RecoveryContext context, ReadinessWatch readiness) {
         this.context = context;
         this.dialer = decider.dialer();
-        this.leaderAway = decider.leaderAway();
+        this.moveEtcdLeader = decider.moveEtcdLeader();
         this.rejoinedNodes = new RejoinedNodes(decider.store(), context);
         this.held = new HeldStandbys(context);
         this.rule = new QuorumRuleMaintenance(context);
@@ -147,7 +147,7 @@ public final class StreamingMaintenance implements AutoCloseable {
                 tasks.runInBackground(
                         "etcd-leader-" + node.name(),
                         LEADER_CHECK_INTERVAL,
-                        () -> leaderAway.accept(node.host()));
+                        () -> moveEtcdLeader.accept(node.host()));
             } else if (!following.contains(node.name())
                     && astray(node.name(), evidence)
                     && held.due(node.name(), topology.epoch())) {

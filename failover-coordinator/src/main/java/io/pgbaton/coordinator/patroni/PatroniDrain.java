@@ -70,8 +70,8 @@ final class PatroniDrain {
                 .filter(pool -> pools.contains(pool.name()))
                 .allMatch(
                         pool -> {
-                            PoolReachability sight = seen.get(pool.name());
-                            return sight != null && sight.paused().containsAll(pool.databases());
+                            PoolReachability reachability = seen.get(pool.name());
+                            return reachability != null && reachability.paused().containsAll(pool.databases());
                         });
     }
 

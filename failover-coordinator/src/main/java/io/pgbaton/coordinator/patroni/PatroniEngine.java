@@ -75,7 +75,7 @@ public final class PatroniEngine implements Engine {
     private final PatroniSwitchovers switchovers;
     private final UnprovenLeaderAlert unproven;
 
-    private boolean calm;
+    private boolean idle;
 
     /** Times the wait for Patroni as one step, although it spans many rounds. */
     private @Nullable StepTimes times;
@@ -211,12 +211,12 @@ public final class PatroniEngine implements Engine {
 
     @Override
     public boolean wasHealthy() {
-        return calm;
+        return idle;
     }
 
     @Override
     public void runRound(Topology topology, @Nullable Journal open) {
-        calm = false;
+        idle = false;
         if (open == null) {
             judge(topology);
         } else {
@@ -251,8 +251,8 @@ public final class PatroniEngine implements Engine {
                     Set.of());
             // Keep the rounds frequent while Patroni has a switchover request: it may become due
             // at any moment.
-            calm = judgement.verdict() instanceof Verdict.Healthy && state.get().move() == null;
-            if (calm) {
+            idle = judgement.verdict() instanceof Verdict.Healthy && state.get().move() == null;
+            if (idle) {
                 // Patroni chooses the synchronous standbys itself, and replaces one that is
                 // lost.
                 reporter.updateOutlook(

@@ -115,9 +115,9 @@ public final class Rehearsal {
         }
         // Open as many connections at once as a revocation does.
         try (Session replication = access.openReplication(node);
-                Session look = access.openUnlocked(node)) {
+                Session session = access.openUnlocked(node)) {
             replication.query("IDENTIFY_SYSTEM", control.statementTimeout());
-            if (look.query("select pg_is_in_recovery()", control.statementTimeout()).isTrue()
+            if (session.query("select pg_is_in_recovery()", control.statementTimeout()).isTrue()
                     || !node.equals(primary)) {
                 return Optional.empty();
             }

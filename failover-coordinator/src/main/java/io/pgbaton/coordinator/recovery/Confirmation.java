@@ -102,7 +102,7 @@ public final class Confirmation {
                         + "::pg_lsn, application_name not in "
                         + Sql.literals(named)
                         + ")";
-        String look =
+        String query =
                 "select not exists (select from pg_stat_replication where "
                         + lags
                         + ") and (select count(distinct application_name) from pg_stat_replication"
@@ -112,11 +112,11 @@ public final class Confirmation {
                         + Sql.literals(rule.voters())
                         + ") >= "
                         + rule.n();
-        if (within(access.timing().step(), primary, look)) {
+        if (within(access.timing().step(), primary, query)) {
             return true;
         }
         primary.execute("select pg_terminate_backend(pid) from pg_stat_replication where " + lags);
-        return within(access.timing().step(), primary, look);
+        return within(access.timing().step(), primary, query);
     }
 
     /**
@@ -128,12 +128,12 @@ public final class Confirmation {
         return "(sync_priority > 0 or application_name in " + Sql.literals(named) + ")";
     }
 
-    private boolean until(ControlSession primary, String look) throws NodeException {
-        return within(access.timing().acknowledge(), primary, look);
+    private boolean until(ControlSession primary, String query) throws NodeException {
+        return within(access.timing().acknowledge(), primary, query);
     }
 
-    private static boolean within(Duration bound, ControlSession primary, String look)
+    private static boolean within(Duration bound, ControlSession primary, String query)
             throws NodeException {
-        return Poll.within(bound).until(() -> primary.execute(look).isTrue());
+        return Poll.within(bound).until(() -> primary.execute(query).isTrue());
     }
 }

@@ -36,8 +36,8 @@ public final class Poll {
 
     /** Polls the condition, and returns whether it became true before the deadline. */
     public boolean until(Check check) throws NodeException {
-        for (int looks = 0; !check.isSo(); looks++) {
-            if (!pause(looks)) {
+        for (int polls = 0; !check.isSo(); polls++) {
+            if (!pause(polls)) {
                 return false;
             }
         }
@@ -49,19 +49,19 @@ public final class Poll {
      * the deadline.
      */
     boolean untilTrue(BooleanSupplier condition) {
-        for (int looks = 0; !condition.getAsBoolean(); looks++) {
-            if (!pause(looks)) {
+        for (int polls = 0; !condition.getAsBoolean(); polls++) {
+            if (!pause(polls)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean pause(int looks) {
+    private boolean pause(int polls) {
         if (System.nanoTime() - deadline > 0) {
             return false;
         }
-        LockSupport.parkNanos(looks < SHORT_PAUSES ? SHORT_PAUSE : PAUSE);
+        LockSupport.parkNanos(polls < SHORT_PAUSES ? SHORT_PAUSE : PAUSE);
         return true;
     }
 }

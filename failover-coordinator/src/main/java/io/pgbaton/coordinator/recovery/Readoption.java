@@ -100,22 +100,22 @@ public final class Readoption {
      * can no longer be promoted, and cannot be revoked.
      */
     private Set<String> primariesOnSealedTimeline(String oldPrimary) {
-        Set<String> standing = new TreeSet<>();
+        Set<String> remaining = new TreeSet<>();
         if (isOnSealedTimeline(oldPrimary)) {
-            standing.add(oldPrimary);
+            remaining.add(oldPrimary);
         }
         for (EpochRecord record : Quorum.unsealed(topology(), journalStore.epochs())) {
             String candidate = Objects.requireNonNull(record.rule()).primary();
             if (!candidate.equals(topology().primary()) && isOnSealedTimeline(candidate)) {
-                standing.add(candidate);
+                remaining.add(candidate);
             }
         }
-        return standing;
+        return remaining;
     }
 
     private boolean isOnSealedTimeline(String node) {
-        try (Session look = access.openUnlocked(node)) {
-            return Promotion.parseState(look.query(Promotion.STATE_QUERY, access.timing().step()))
+        try (Session session = access.openUnlocked(node)) {
+            return Promotion.parseState(session.query(Promotion.STATE_QUERY, access.timing().step()))
                             instanceof Promotion.State.Writable(int timeline)
                     && timeline == topology().timeline();
         } catch (NodeException e) {

@@ -129,7 +129,7 @@ public final class InPlaceRestores {
 
     private Set<String> ready(Restoration restoration) {
         return journalStore.requests().restoreProgress(restoration).values().stream()
-                .filter(its -> its.step() == RestoreProgress.Step.READY)
+                .filter(progress -> progress.step() == RestoreProgress.Step.READY)
                 .map(RestoreProgress::node)
                 .collect(Collectors.toSet());
     }
@@ -209,13 +209,13 @@ public final class InPlaceRestores {
                         restoration, nodes.stream().map(ClusterSpec.Node::name).toList(), reported);
         List<String> waits = new ArrayList<>();
         for (ClusterSpec.Node node : nodes) {
-            RestoreProgress its = reported.get(node.name());
+            RestoreProgress progress = reported.get(node.name());
             if (!awaited.contains(node.name())) {
                 Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
                 continue;
             }
-            Duration silent = timers.track(node.name(), its == null ? restoration.id() : its.at());
-            if (its == null || silent.compareTo(SILENT) > 0) {
+            Duration silent = timers.track(node.name(), progress == null ? restoration.id() : progress.at());
+            if (progress == null || silent.compareTo(SILENT) > 0) {
                 Optional.ofNullable(problems.remove(node.name()))
                         .ifPresent(why -> alert(node.name(), why));
                 restart(node);
@@ -227,7 +227,7 @@ public final class InPlaceRestores {
             }
             waits.add(
                     node.name()
-                            + (its == null ? " is waiting for its restart" : " " + its.doing()));
+                            + (progress == null ? " is waiting for its restart" : " " + progress.doing()));
         }
         return String.join("; ", waits);
     }

@@ -51,7 +51,7 @@ final class NodePoller implements AutoCloseable {
     private final Set<String> refusing = new HashSet<>();
     private final Set<String> unasked = new HashSet<>();
     private final Map<String, Promise> promised = new HashMap<>();
-    private volatile long hurriedUntil = System.nanoTime();
+    private volatile long fastPollUntil = System.nanoTime();
     private volatile boolean closed;
 
     private record Answer(SiteNodeState state, long nanos) {}
@@ -102,24 +102,24 @@ final class NodePoller implements AutoCloseable {
                         .map(answer -> answer.state().system())
                         .collect(Collectors.toSet());
         boolean homeAsked = spec.nodes().stream().noneMatch(node -> unasked.contains(node.name()));
-        Map<String, SiteNodeState> looks = new HashMap<>();
+        Map<String, SiteNodeState> states = new HashMap<>();
         answers.forEach(
                 (node, answer) -> {
                     if (systems.isEmpty() ? homeAsked : systems.contains(answer.state().system())) {
                         promised.merge(node, answer.state().promise(), Promise::max);
                         if (now - answer.nanos() < COUNTS.toNanos()) {
-                            looks.put(node, answer.state());
+                            states.put(node, answer.state());
                         }
                     }
                 });
-        return new SiteSnapshot(spec, looks, refusing, unasked, promised);
+        return new SiteSnapshot(spec, states, refusing, unasked, promised);
     }
 
     /** Switches to the short poll interval for the next few seconds. */
     void pollFaster() {
-        boolean calm = System.nanoTime() - hurriedUntil > 0;
-        hurriedUntil = System.nanoTime() + COUNTS.toNanos();
-        if (calm) {
+        boolean idle = System.nanoTime() - fastPollUntil > 0;
+        fastPollUntil = System.nanoTime() + COUNTS.toNanos();
+        if (idle) {
             threads.forEach(LockSupport::unpark);
         }
     }
@@ -153,7 +153,7 @@ final class NodePoller implements AutoCloseable {
                 while (!closed) {
                     answered(node.name(), query.look());
                     LockSupport.parkNanos(
-                            (System.nanoTime() - hurriedUntil < 0
+                            (System.nanoTime() - fastPollUntil < 0
                                             ? FAST_POLL_INTERVAL
                                             : POLL_INTERVAL)
                                     .toNanos());

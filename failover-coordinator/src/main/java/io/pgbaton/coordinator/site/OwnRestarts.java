@@ -60,7 +60,7 @@ final class OwnRestarts {
         Alert.ofNode(site.recovery(), node, AlertKind.RESTART_NEEDED).clear();
     }
 
-    private void later(String node, String ill, String option, Optional<String> forbidden) {
+    private void later(String node, String reason, String option, Optional<String> forbidden) {
         if (!timers.claimIfDue(node, RETRY_INTERVAL)) {
             return;
         }
@@ -76,7 +76,7 @@ final class OwnRestarts {
                                                             .run(site.spec().nodeOrThrow(node)));
                             LOG.infof(
                                     "restart attempted because the node %s node=%s error=%s",
-                                    ill, node, problem.orElse("none"));
+                                    reason, node, problem.orElse("none"));
                             problem.ifPresent(
                                     why ->
                                             Alert.ofNode(
@@ -87,7 +87,7 @@ final class OwnRestarts {
                                                             Severity.WARNING,
                                                             "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"
                                                                     .formatted(
-                                                                            node, ill, why, node,
+                                                                            node, reason, why, node,
                                                                             option)));
                         });
     }

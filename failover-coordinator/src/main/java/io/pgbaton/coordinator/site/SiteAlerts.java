@@ -82,8 +82,8 @@ final class SiteAlerts {
     void updateReportAndAlerts(SiteReport.Role role, Topology topology, SiteSnapshot snapshot) {
         both(snapshot);
         SiteReport before = site.journalStore().site().report().orElse(null);
-        boolean news = before == null || before.role() != role;
-        if (!snapshot.unasked().isEmpty() || !(timers.claimIfDue(this, INTERVAL) || news)) {
+        boolean changed = before == null || before.role() != role;
+        if (!snapshot.unasked().isEmpty() || !(timers.claimIfDue(this, INTERVAL) || changed)) {
             return;
         }
         // Reload from etcd, because the nodes write their rejoin records themselves.
@@ -198,8 +198,8 @@ final class SiteAlerts {
                                 site.sites().other()));
     }
 
-    private static List<String> writing(Map<String, SiteNodeState> looks) {
-        return looks.entrySet().stream()
+    private static List<String> writing(Map<String, SiteNodeState> states) {
+        return states.entrySet().stream()
                 .filter(node -> node.getValue().acceptsWrites())
                 .map(Map.Entry::getKey)
                 .toList();

@@ -49,13 +49,13 @@ final class SiteSlots {
      * Creates this epoch's slots for the remote nodes on the primary, and drops the inactive slots
      * of earlier epochs.
      */
-    static void recreateRemoteSlots(Session primary, Epoch epoch, List<ClusterSpec.Node> far)
+    static void recreateRemoteSlots(Session primary, Epoch epoch, List<ClusterSpec.Node> remote)
             throws NodeException {
         dropUpTo(primary, new Epoch(epoch.number() - 1));
         primary.query(
                 "select pg_create_physical_replication_slot(slot, true) from unnest(array[%s]) slot where slot not in (select slot_name from pg_replication_slots)"
                         .formatted(
-                                far.stream()
+                                remote.stream()
                                         .map(node -> Sql.literal(SlotNames.of(epoch, node.name())))
                                         .collect(Collectors.joining(", "))),
                 NodePoller.TIMEOUT);

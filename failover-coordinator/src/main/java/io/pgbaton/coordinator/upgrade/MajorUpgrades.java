@@ -92,7 +92,7 @@ public final class MajorUpgrades {
      * The ID of the upgrade whose slots and other objects have been removed from the active side. A
      * successor of the decider repeats the cleanup.
      */
-    private volatile @Nullable String tidied;
+    private volatile @Nullable String cleanedUp;
 
     /**
      * The ID of the upgrade for which the new side's indexes are known to match its collation
@@ -465,7 +465,7 @@ public final class MajorUpgrades {
      * active side's disk.
      */
     private void removeInactiveSide(MajorUpgrade upgrade, Topology topology) {
-        if (!upgrade.id().equals(tidied)) {
+        if (!upgrade.id().equals(cleanedUp)) {
             startTask(upgrade, "tidy", () -> dropUpgradeObjects(upgrade, topology));
             return;
         }
@@ -487,7 +487,7 @@ public final class MajorUpgrades {
         try (SideDatabases serving = open(context.spec(), topology.primary())) {
             serving.replication().dropUpgradeObjects();
         }
-        tidied = upgrade.id();
+        cleanedUp = upgrade.id();
         return upgrade;
     }
 

@@ -29,7 +29,7 @@ public final class SiteViewBuilder {
     public static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
 
     private final ClusterSpec spec;
-    private final Map<String, SiteNodeState> looks = new HashMap<>();
+    private final Map<String, SiteNodeState> states = new HashMap<>();
     private final Set<String> refusing = new HashSet<>();
     private final Set<String> unasked = new HashSet<>();
 
@@ -55,7 +55,7 @@ public final class SiteViewBuilder {
 
     /** Adds a primary that has written {@code ahead} bytes more than the standbys have replayed. */
     public SiteViewBuilder primary(String node, long epoch, long ahead) {
-        looks.put(
+        states.put(
                 node, look(false, null, new Marker(new Epoch(epoch), node, Lsn.ZERO), NOON, ahead));
         return this;
     }
@@ -65,7 +65,7 @@ public final class SiteViewBuilder {
      * behind} seconds old.
      */
     public SiteViewBuilder standby(String node, long epoch, String primary, int behind) {
-        looks.put(
+        states.put(
                 node,
                 look(
                         true,
@@ -78,7 +78,7 @@ public final class SiteViewBuilder {
 
     /** Adds a standby that has replayed an epoch's marker, and now has no WAL receiver. */
     public SiteViewBuilder disconnected(String node, long epoch, String primary) {
-        looks.put(node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON, 0));
+        states.put(node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON, 0));
         return this;
     }
 
@@ -95,10 +95,10 @@ public final class SiteViewBuilder {
     public SiteSnapshot now() {
         return new SiteSnapshot(
                 spec,
-                looks,
+                states,
                 refusing,
                 unasked,
-                looks.entrySet().stream()
+                states.entrySet().stream()
                         .collect(
                                 Collectors.toMap(
                                         Map.Entry::getKey, node -> node.getValue().promise())));

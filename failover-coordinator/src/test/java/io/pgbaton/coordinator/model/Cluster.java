@@ -23,7 +23,7 @@ final class Cluster {
     final String site;
 
     /** The other site, or this one if there is only one. */
-    final Cluster far;
+    final Cluster remote;
 
     private final boolean[] home;
 
@@ -49,15 +49,15 @@ final class Cluster {
         this.home = new boolean[nodes.size()];
         spec.nodes().forEach(node -> home[setup.nodes().indexOf(node.name())] = true);
         if (first != null) {
-            this.far = first;
+            this.remote = first;
         } else {
-            this.far = setup.sites() ? new Cluster(setup, book, "b", this) : this;
+            this.remote = setup.sites() ? new Cluster(setup, book, "b", this) : this;
         }
     }
 
     /** Returns this site, followed by the other one if there is one. */
     List<Cluster> sites() {
-        return far == this ? List.of(this) : List.of(this, far);
+        return remote == this ? List.of(this) : List.of(this, remote);
     }
 
     /** Returns whether a node belongs to this site. */
@@ -67,12 +67,12 @@ final class Cluster {
 
     /** Returns whether a node belongs to either site. */
     boolean declares(int node) {
-        return has(node) || far.has(node);
+        return has(node) || remote.has(node);
     }
 
     /** Returns the site of a node. */
     Cluster siteOf(int node) {
-        return has(node) ? this : far;
+        return has(node) ? this : remote;
     }
 
     /**

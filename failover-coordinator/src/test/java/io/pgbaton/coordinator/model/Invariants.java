@@ -75,7 +75,7 @@ final class Invariants {
             // commits.
             if (world.cluster.setup.off().isEmpty()
                     && leads(world.cluster, world.etcd)
-                    && leads(world.cluster.far, world.farEtcd)) {
+                    && leads(world.cluster.remote, world.farEtcd)) {
                 world.violation = "both sites may promote, or serve";
             }
         }

@@ -173,7 +173,7 @@ final class ModelHistory {
     private Move somewhere(Move move) {
         return world.farEtcd == null
                 ? move
-                : new Move.At(random.nextBoolean() ? world.cluster : world.cluster.far, move);
+                : new Move.At(random.nextBoolean() ? world.cluster : world.cluster.remote, move);
     }
 
     private int node() {

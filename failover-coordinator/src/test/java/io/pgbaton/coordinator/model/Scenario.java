@@ -74,7 +74,7 @@ final class Scenario {
 
     /** Selects the site whose decider the following steps refer to. */
     Scenario at(String site) {
-        world = world.at(world.cluster.site.equals(site) ? world.cluster : world.cluster.far);
+        world = world.at(world.cluster.site.equals(site) ? world.cluster : world.cluster.remote);
         return this;
     }
 

@@ -83,14 +83,14 @@ final class SiteDecider {
      * standby site at some time, or it could not have requested it.
      */
     private static boolean mayGive(World world) {
-        World far = world.at(world.cluster.far);
+        World remote = world.at(world.cluster.remote);
         return !world.busy()
                 && world.budget.switchovers() > 0
                 && world.epochLeft()
                 && world.etcd.open().isEmpty()
                 && world.etcd.topology().pending() == null
                 && ModelDecider.serves(world, world.primary())
-                && !far.cluster.has(far.primary());
+                && !remote.cluster.has(remote.primary());
     }
 
     private static void follows(World world, SiteRole roleInputs, Set<Task> tasks) {

@@ -34,16 +34,16 @@ final class SiteObservations {
 
     /** Returns the site's role according to a fresh observation of each node that it can reach. */
     static SiteRole fresh(World world) {
-        Map<String, SiteNodeState> looks = new HashMap<>();
+        Map<String, SiteNodeState> states = new HashMap<>();
         Map<String, Promise> promised = new HashMap<>();
         for (int i = 0; i < world.nodes.length; i++) {
             if (answers(world, i)) {
                 SiteNodeState state = look(world, world.nodes[i]);
-                looks.put(world.cluster.name(i), state);
+                states.put(world.cluster.name(i), state);
                 promised.put(world.cluster.name(i), state.promise());
             }
         }
-        return standing(world, looks, promised);
+        return standing(world, states, promised);
     }
 
     /** Returns the site's role according to stale observations that show no promises. */
@@ -52,12 +52,12 @@ final class SiteObservations {
     }
 
     private static SiteRole standing(
-            World world, Map<String, SiteNodeState> looks, Map<String, Promise> promised) {
+            World world, Map<String, SiteNodeState> states, Map<String, Promise> promised) {
         Topology topology = world.etcd.topology();
         SiteRecord record = world.etcd.site();
 
         return new SiteRole(
-                new SiteSnapshot(world.cluster.spec, looks, Set.of(), Set.of(), promised),
+                new SiteSnapshot(world.cluster.spec, states, Set.of(), Set.of(), promised),
                 topology,
                 world.etcd.open().orElse(null),
                 Collections.max(List.of(topology.epoch(), new Epoch(world.etcd.highestEpoch()))),
@@ -92,7 +92,7 @@ final class SiteObservations {
         for (Wal w = log; w != null; w = w.before) {
             if (w.kind == Wal.Kind.BATON) {
                 Cluster giver = cluster.siteOf(cluster.index(w.writer));
-                batons.add(new Baton(new Epoch(w.epoch), giver.far.site));
+                batons.add(new Baton(new Epoch(w.epoch), giver.remote.site));
             }
         }
         return batons;

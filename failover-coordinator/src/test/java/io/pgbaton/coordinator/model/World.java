@@ -365,7 +365,7 @@ final class World {
             return etcd.hash();
         }
         long here = StateHash.of(etcd.hash(), cluster.site);
-        return StateHash.of(here + StateHash.of(farEtcd.hash(), cluster.far.site), cut ? 1 : 0);
+        return StateHash.of(here + StateHash.of(farEtcd.hash(), cluster.remote.site), cut ? 1 : 0);
     }
 
     @Override

@@ -23,24 +23,24 @@ public final class Backlog {
      * Returns the pending notifications: resolutions first, then firing alerts, each with the
      * oldest first.
      *
-     * @param standing the firing alerts of all clusters, by path
+     * @param firing the firing alerts of all clusters, by path
      * @param reported the alerts as last delivered to the receiver, by path
      * @param forgotten whether the delivered alert with this path expires at the receiver and must
      *     be resent
      */
     public static List<Message> of(
             ReceiverSpec receiver,
-            Map<String, FiringAlert> standing,
+            Map<String, FiringAlert> firing,
             Map<String, FiringAlert> reported,
             Predicate<String> forgotten) {
         List<Message> messages = new ArrayList<>();
         reported.forEach(
                 (path, alert) -> {
-                    if (!standing.containsKey(path)) {
+                    if (!firing.containsKey(path)) {
                         messages.add(new Message(path, alert, true));
                     }
                 });
-        standing.forEach(
+        firing.forEach(
                 (path, alert) -> {
                     Message message = new Message(path, alert, false);
                     if (receiver.receivesAlertsOf(message.cluster())

@@ -31,7 +31,7 @@ public final class CachedMonitors implements StatusReader.Monitors {
     private final BooleanSupplier roleMoves;
     private final Ticker ticker;
     private Answers last = new Answers(0, Map.of());
-    private @Nullable CompletableFuture<Answers> asking;
+    private @Nullable CompletableFuture<Answers> pending;
 
     /** A monotonic clock in nanoseconds. */
     @FunctionalInterface
@@ -66,12 +66,12 @@ public final class CachedMonitors implements StatusReader.Monitors {
             boolean usable =
                     age.compareTo(USABLE) < 0 && known.reports().keySet().containsAll(addresses);
             boolean due = !usable || (age.compareTo(MAX_AGE) >= 0 && !roleMoves.getAsBoolean());
-            if (asking == null && due) {
-                asking =
+            if (pending == null && due) {
+                pending =
                         CompletableFuture.supplyAsync(
                                 () -> now(addresses), Thread::startVirtualThread);
             }
-            running = usable ? null : asking;
+            running = usable ? null : pending;
         }
         Map<String, MonitorReport> reports =
                 running == null ? known.reports() : running.join().reports();
@@ -92,7 +92,7 @@ public final class CachedMonitors implements StatusReader.Monitors {
         } finally {
             synchronized (this) {
                 last = new Answers(ticker.nanos(), reports);
-                asking = null;
+                pending = null;
             }
         }
         return new Answers(ticker.nanos(), reports);

@@ -145,27 +145,27 @@ public final class EtcdOutageAlerts implements AutoCloseable {
      */
     private Map<String, FiringAlert> firingAlerts(
             ReceiverSpec receiver, Map<String, FiringAlert> delivered) {
-        Map<String, FiringAlert> standing = new TreeMap<>();
+        Map<String, FiringAlert> firing = new TreeMap<>();
         Instant since = awaySince;
         FiringAlert own = problem;
         if (lost) {
-            standing.putAll(StoredAlertConfig.alerts(mirror, delivered));
+            firing.putAll(StoredAlertConfig.alerts(mirror, delivered));
         }
         if (own != null) {
-            put(standing, receiver, own);
+            put(firing, receiver, own);
         } else if (since != null && !clock.instant().isBefore(since.plus(TIMEOUT))) {
-            put(standing, receiver, away(since));
+            put(firing, receiver, away(since));
         }
-        return standing;
+        return firing;
     }
 
-    private void put(Map<String, FiringAlert> standing, ReceiverSpec receiver, FiringAlert alert) {
+    private void put(Map<String, FiringAlert> firing, ReceiverSpec receiver, FiringAlert alert) {
         clusters.stream()
                 .filter(receiver::receivesAlertsOf)
                 .findFirst()
                 .ifPresent(
                         cluster ->
-                                standing.put(cluster + "/" + alert.alert() + "/" + cluster, alert));
+                                firing.put(cluster + "/" + alert.alert() + "/" + cluster, alert));
     }
 
     /** Returns the Patroni clusters, whose primary demotes itself when it cannot reach etcd. */

@@ -54,13 +54,13 @@ final class AppendClients implements AutoCloseable {
     void start(Route route, Connector connector, int count) {
         for (int i = 0; i < count; i++) {
             int client = threads.size() + 1;
-            AtomicInteger mine = new AtomicInteger();
-            answered.add(mine);
+            AtomicInteger own = new AtomicInteger();
+            answered.add(own);
             threads.add(
                     Thread.ofPlatform()
                             .daemon()
                             .name("append-" + client)
-                            .start(() -> run(client, route, connector, mine)));
+                            .start(() -> run(client, route, connector, own)));
         }
     }
 
@@ -101,7 +101,7 @@ final class AppendClients implements AutoCloseable {
         }
     }
 
-    private void run(int client, Route route, Connector connector, AtomicInteger mine) {
+    private void run(int client, Route route, Connector connector, AtomicInteger own) {
         RandomGenerator random =
                 RandomGeneratorFactory.of("L64X128MixRandom").create(firstList * 31L + client);
         while (!stopping) {
@@ -111,7 +111,7 @@ final class AppendClients implements AutoCloseable {
                 while (!stopping && connected) {
                     connected = once(lists, random);
                     if (connected) {
-                        mine.incrementAndGet();
+                        own.incrementAndGet();
                         LockSupport.parkNanos(THINK_TIME.toNanos());
                     }
                 }

@@ -45,7 +45,7 @@ public final class ChaosRun {
     private final FaultPlan plan;
     private final ChaosListener listener;
     private final List<RoundResult> results = new CopyOnWriteArrayList<>();
-    private final List<Violation> besides = new CopyOnWriteArrayList<>();
+    private final List<Violation> additional = new CopyOnWriteArrayList<>();
     private final List<ChaosReport.NotInjected> notInjected = new CopyOnWriteArrayList<>();
     private volatile boolean stopped;
 
@@ -86,7 +86,7 @@ public final class ChaosRun {
 
     /** Returns the results so far. */
     public ChaosReport report() {
-        return new ChaosReport(plan.seed(), results, besides, notInjected);
+        return new ChaosReport(plan.seed(), results, additional, notInjected);
     }
 
     /**
@@ -184,7 +184,7 @@ public final class ChaosRun {
     }
 
     private void found(Violation violation) {
-        besides.add(violation);
+        additional.add(violation);
         listener.found(violation);
     }
 

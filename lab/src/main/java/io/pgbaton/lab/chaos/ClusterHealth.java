@@ -109,8 +109,8 @@ final class ClusterHealth {
     }
 
     private Optional<String> nodes(Topology topology) {
-        ClusterInspector look = new ClusterInspector(lab.nodes());
-        List<String> writable = look.writable().stream().map(PostgresServer::name).toList();
+        ClusterInspector inspector = new ClusterInspector(lab.nodes());
+        List<String> writable = inspector.writable().stream().map(PostgresServer::name).toList();
         if (!writable.equals(List.of(topology.primary()))) {
             return Optional.of(
                     "writable: %s; the topology's primary: %s"
@@ -121,7 +121,7 @@ final class ClusterHealth {
             return Optional.of("only %s stream from %s".formatted(streaming, topology.primary()));
         }
         return lab.nodes().stream()
-                .filter(node -> !look.hasItsData(node))
+                .filter(node -> !inspector.hasItsData(node))
                 .map(node -> node.name() + " does not respond, or has no data directory")
                 .findFirst();
     }

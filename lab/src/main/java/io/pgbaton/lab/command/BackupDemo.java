@@ -87,16 +87,16 @@ final class BackupDemo {
         show("restore", "--to", markerRows.folder().toString(), "--time", between.toString());
         show("backup", "list");
         List<String> found = markerRows.restored();
-        boolean good = found.equals(List.of("first"));
+        boolean succeeded = found.equals(List.of("first"));
         Screen.say(
                 "the restored copy has %s: %s"
                         .formatted(
                                 found,
-                                good
+                                succeeded
                                         ? "the first commit but not the second, as expected"
                                         : "WRONG"));
         lab.restart(old);
-        return good && back();
+        return succeeded && back();
     }
 
     private boolean back() {
@@ -118,11 +118,11 @@ final class BackupDemo {
                     "clients to write again", TIMEOUT, () -> load.acknowledgedCount() > then + 100);
         }
         List<String> found = markerRows.live();
-        boolean good = found.equals(List.of("first", "second"));
+        boolean succeeded = found.equals(List.of("first", "second"));
         Screen.say(
                 "clients are writing again through the same PgBouncer; the table has %s: %s"
-                        .formatted(found, good ? "as before the drop" : "WRONG"));
-        return good;
+                        .formatted(found, succeeded ? "as before the drop" : "WRONG"));
+        return succeeded;
     }
 
     private void backup() {

@@ -74,13 +74,13 @@ public final class BenchCommand {
                             () ->
                                     BenchJson.write(
                                             lab.plan(), setup, result.outcomes(), result.loads()));
-            boolean good = result.complete();
-            if (!good) {
+            boolean succeeded = result.complete();
+            if (!succeeded) {
                 Screen.say(
                         "at least one run failed; logs: "
                                 + RunFolder.seenFromOutside(lab.run().logs()));
             }
-            return good ? 0 : 1;
+            return succeeded ? 0 : 1;
         }
     }
 }

@@ -23,7 +23,7 @@ final class ChaosReporter implements ChaosListener {
     private long begin = System.nanoTime();
     private boolean begun;
     private final List<RoundResult> soFar = new ArrayList<>();
-    private final List<Violation> besides = new ArrayList<>();
+    private final List<Violation> additional = new ArrayList<>();
     private final List<ChaosReport.NotInjected> notInjected = new ArrayList<>();
     private final AtomicBoolean finished = new AtomicBoolean();
 
@@ -58,12 +58,12 @@ final class ChaosReporter implements ChaosListener {
         }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - begin);
         Screen.detail(progress.after(result.number(), elapsed));
-        write(new ChaosReport(progress.plan().seed(), soFar, besides, notInjected));
+        write(new ChaosReport(progress.plan().seed(), soFar, additional, notInjected));
     }
 
     @Override
     public void found(Violation violation) {
-        besides.add(violation);
+        additional.add(violation);
         Screen.say(violation.toString());
     }
 

@@ -50,10 +50,10 @@ final class ComparisonCommand implements Callable<Integer> {
         try (Lab lab = options.startTrained(0, builder -> builder.with(LabPlan.Extra.PATRONI))) {
             lab.publish();
             options.adopt(lab, "0s");
-            boolean good = measure(lab, BenchedManager.PATRONI);
-            if (good) {
+            boolean succeeded = measure(lab, BenchedManager.PATRONI);
+            if (succeeded) {
                 migrate(lab);
-                good = measure(lab, BenchedManager.PGBATON);
+                succeeded = measure(lab, BenchedManager.PGBATON);
             }
             Screen.say("results: minimum / median / maximum, and the totals of all runs");
             Screen.show(
@@ -65,10 +65,10 @@ final class ComparisonCommand implements Callable<Integer> {
                             BenchFigures.FAILED.key(),
                             BenchFigures.LOST.key()));
             table.stream().sorted().forEach(Screen::show);
-            if (!good) {
+            if (!succeeded) {
                 Screen.say("a run failed; logs: " + RunFolder.seenFromOutside(lab.run().logs()));
             }
-            return good ? 0 : 1;
+            return succeeded ? 0 : 1;
         }
     }
 

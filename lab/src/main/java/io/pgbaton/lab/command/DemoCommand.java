@@ -78,14 +78,14 @@ public final class DemoCommand implements Callable<Integer> {
         boolean kept = false;
         try {
             lab.publish();
-            boolean good = run(lab, patroni);
+            boolean succeeded = run(lab, patroni);
             if (keep) {
                 lab.keep();
                 kept = true;
                 Screen.say("the lab is still running. To explore it:");
                 LabTour.print(lab);
             }
-            return good ? 0 : 1;
+            return succeeded ? 0 : 1;
         } catch (LabFailure e) {
             throw new LabFailure(
                     e.what(),

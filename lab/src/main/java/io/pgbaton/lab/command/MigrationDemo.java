@@ -32,7 +32,7 @@ final class MigrationDemo {
     private final Lab lab;
     private final StringBuilder table =
             new StringBuilder(ROW.formatted("", "write gap", "failed statements", "lost commits"));
-    private boolean good = true;
+    private boolean succeeded = true;
 
     MigrationDemo(Lab lab) {
         this.lab = lab;
@@ -69,7 +69,7 @@ final class MigrationDemo {
         Screen.show(LabAdoption.cli(lab, "status"));
         Screen.say("results (Patroni ran with its shortest timeouts: ttl 20 s, loop_wait 1 s)");
         Screen.show(table.toString());
-        return good;
+        return succeeded;
     }
 
     /** Measures a failover, and returns the old primary. */
@@ -79,7 +79,7 @@ final class MigrationDemo {
         try (FailoverDrill drill =
                 FailoverDrill.measuring(lab, CONNECTIONS, PER_SECOND, Lab::kill)) {
             DrillOutcome outcome = drill.run(FailoverDrill.Listener.NONE);
-            good &= outcome.good();
+            succeeded &= outcome.good();
             addRow(
                     "primary killed under " + manager,
                     outcome.load(),
@@ -107,7 +107,7 @@ final class MigrationDemo {
             load.stop();
             try (Connection primary = lab.primary().orElseThrow().connect(Role.APP, "orders")) {
                 long lost = load.missingOn(primary);
-                good &= lost == 0 && report.flawless();
+                succeeded &= lost == 0 && report.flawless();
                 addRow(name, report, String.valueOf(lost));
             }
         } catch (SQLException e) {

@@ -69,13 +69,13 @@ final class RestCommand implements Callable<Integer> {
             }
             FleetFailover.Result fleet = wanted > 1 ? failAll(lab, further, results) : null;
             json.write(() -> RestJson.write(lab.plan(), services, results, fleet));
-            boolean good = results.stream().allMatch(RestResult::good);
-            if (!good) {
+            boolean succeeded = results.stream().allMatch(RestResult::good);
+            if (!succeeded) {
                 Screen.say(
                         "a measurement or failover failed; logs: "
                                 + RunFolder.seenFromOutside(lab.run().logs()));
             }
-            return good ? 0 : 1;
+            return succeeded ? 0 : 1;
         }
     }
 

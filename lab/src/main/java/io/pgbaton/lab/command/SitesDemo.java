@@ -60,12 +60,12 @@ final class SitesDemo {
             show(Site.B, "site", "status");
             show(Site.B, "site", "take", "--dry-run");
         }
-        boolean good = moved(Site.B);
-        good &= moved(Site.A);
+        boolean succeeded = moved(Site.B);
+        succeeded &= moved(Site.A);
         disaster();
-        good &= returned();
+        succeeded &= returned();
         show(Site.A, "site", "status");
-        return good;
+        return succeeded;
     }
 
     private boolean moved(Site site) {

@@ -46,7 +46,7 @@ final class UpgradeDemo {
         PostgresServer primary = lab.primary().orElseThrow();
         Screen.say("pgbaton major-upgrade grants | psql");
         primary.asSuperuser(LabAdoption.cli(lab, "major-upgrade", "grants"));
-        boolean good = true;
+        boolean succeeded = true;
         try (LoadClient load =
                 LoadClient.start(
                         () -> lab.pgbouncer().connect(new Properties()), CONNECTIONS, PER_SECOND)) {
@@ -58,14 +58,14 @@ final class UpgradeDemo {
                             ? List.of("switchover", "switchback", "switchover")
                             : List.of("switchover");
             for (String step : steps) {
-                good &= moved(load, step);
+                succeeded &= moved(load, step);
             }
             load.stop();
-            good &= whole(load);
+            succeeded &= whole(load);
         }
         show("status");
         show("major-upgrade", "finish", "--confirm", LabClusterFile.CLUSTER);
-        return good;
+        return succeeded;
     }
 
     private boolean moved(LoadClient load, String step) {

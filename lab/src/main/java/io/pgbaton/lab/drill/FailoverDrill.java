@@ -63,7 +63,7 @@ public final class FailoverDrill implements AutoCloseable {
     private final int perSecond;
     private final Trigger trigger;
     private final boolean reported;
-    private final List<Envelope> heard = new CopyOnWriteArrayList<>();
+    private final List<Envelope> received = new CopyOnWriteArrayList<>();
     private final LabEvents feed;
     private volatile Consumer<Envelope> listener = event -> {};
 
@@ -116,7 +116,7 @@ public final class FailoverDrill implements AutoCloseable {
                         lab,
                         topics,
                         event -> {
-                            heard.add(event);
+                            received.add(event);
                             listener.accept(event);
                         });
     }
@@ -191,7 +191,7 @@ public final class FailoverDrill implements AutoCloseable {
                     writable.size() == 1
                             ? Optional.of(lost(load, writable.getFirst()))
                             : Optional.empty(),
-                    Figures.of(killed, after.map(t -> t.epoch().number()).orElse(epoch + 1), heard),
+                    Figures.of(killed, after.map(t -> t.epoch().number()).orElse(epoch + 1), received),
                     steps(epoch),
                     total,
                     Optional.empty());
@@ -213,7 +213,7 @@ public final class FailoverDrill implements AutoCloseable {
                     }
                 };
         // A lasting failure is published only twice a minute.
-        heard.forEach(onEvent);
+        received.forEach(onEvent);
         try (LabEvents observations = LabEvents.follow(lab, Set.of(Topic.OBSERVATIONS), onEvent)) {
             Await.until(
                     node + " to be reported as down", timeout, () -> vantages.size() >= VANTAGES);
@@ -232,7 +232,7 @@ public final class FailoverDrill implements AutoCloseable {
         try {
             String what = "a new epoch to be sealed and the pool to route to its primary";
             if (reported) {
-                Await.until(what, patience(), () -> Handover.told(heard, epoch));
+                Await.until(what, patience(), () -> Handover.told(received, epoch));
             } else {
                 Await.until(what, patience(), POLL_INTERVAL, () -> Handover.recorded(etcd, epoch));
             }
@@ -261,7 +261,7 @@ public final class FailoverDrill implements AutoCloseable {
     }
 
     private Map<String, Long> steps(long epoch) {
-        return heard.stream()
+        return received.stream()
                 .map(Envelope::data)
                 .filter(RecoveryCompleted.class::isInstance)
                 .map(RecoveryCompleted.class::cast)

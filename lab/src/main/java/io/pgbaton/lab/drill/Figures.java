@@ -36,8 +36,8 @@ public record Figures(
      *
      * @param epoch the epoch that was sealed
      */
-    static Figures of(Instant killed, long epoch, List<Envelope> heard) {
-        List<Event> events = heard.stream().map(Envelope::data).toList();
+    static Figures of(Instant killed, long epoch, List<Envelope> received) {
+        List<Event> events = received.stream().map(Envelope::data).toList();
         Optional<Instant> started =
                 all(events, RecoveryStarted.class)
                         .filter(event -> event.epoch() == epoch)

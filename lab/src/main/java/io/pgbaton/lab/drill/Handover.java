@@ -17,9 +17,9 @@ final class Handover {
     private Handover() {}
 
     /** Returns whether the received events show completion after the given epoch. */
-    static boolean told(List<Envelope> heard, long epoch) {
-        return heard.stream().anyMatch(event -> sealed(event, epoch))
-                && heard.stream().anyMatch(event -> routed(event, epoch));
+    static boolean told(List<Envelope> received, long epoch) {
+        return received.stream().anyMatch(event -> sealed(event, epoch))
+                && received.stream().anyMatch(event -> routed(event, epoch));
     }
 
     /** Returns whether etcd shows completion after the given epoch. Works without Kafka. */

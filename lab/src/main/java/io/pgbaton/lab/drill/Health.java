@@ -59,8 +59,8 @@ public final class Health {
 
     private static boolean real(Lab lab, Topology topology, int standbys) {
         PostgresServer primary = lab.node(topology.primary());
-        ClusterInspector look = new ClusterInspector(lab.nodes());
-        return look.writable().equals(List.of(primary)) && look.streamingFrom(primary) == standbys;
+        ClusterInspector inspector = new ClusterInspector(lab.nodes());
+        return inspector.writable().equals(List.of(primary)) && inspector.streamingFrom(primary) == standbys;
     }
 
     private static boolean whole(Topology topology, int standbys) {

@@ -68,9 +68,9 @@ public record Certificates(RunFolder run) {
      *
      * @param name the name of the host or client
      * @param more additional names and addresses for which it is valid
-     * @param life the remaining validity; a negative value creates an expired certificate
+     * @param lifetime the remaining validity; a negative value creates an expired certificate
      */
-    public void issue(String name, Collection<String> more, Duration life) {
+    public void issue(String name, Collection<String> more, Duration lifetime) {
         // All connections between the lab's hosts come from 127.0.0.1, and etcd members check the
         // source address.
         StringBuilder names = new StringBuilder("DNS:" + name + ", IP:127.0.0.1");
@@ -81,7 +81,7 @@ public record Certificates(RunFolder run) {
         sign(
                 name,
                 names.toString(),
-                life,
+                lifetime,
                 List.of(
                         "-extensions",
                         "host",
@@ -92,12 +92,12 @@ public record Certificates(RunFolder run) {
     }
 
     /** Creates a key and a certificate. Each file is replaced atomically, the key first. */
-    private void sign(String name, String names, Duration life, List<String> how) {
+    private void sign(String name, String names, Duration lifetime, List<String> how) {
         Path settings = folder().resolve(name + ".cnf");
         Path newKey = folder().resolve(name + ".key.new");
         Path newCertificate = folder().resolve(name + ".crt.new");
         RunFolder.writeAtomically(settings, SETTINGS.formatted(name, names));
-        Instant end = Instant.now().plus(life);
+        Instant end = Instant.now().plus(lifetime);
         List<String> command =
                 new ArrayList<>(
                         List.of(

@@ -79,9 +79,9 @@ public record ClientAccess(RunFolder run) {
     }
 
     /** Returns a JAAS login configuration with the Kafka user and password filled in. */
-    String login(String words) {
+    String login(String message) {
         return "org.apache.kafka.common.security.plain.PlainLoginModule required "
-                + words.formatted(KAFKA_USER, Secrets.read(new Secrets(run).kafkaFile()))
+                + message.formatted(KAFKA_USER, Secrets.read(new Secrets(run).kafkaFile()))
                 + ";";
     }
 

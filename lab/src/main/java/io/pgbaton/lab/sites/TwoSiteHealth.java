@@ -69,8 +69,8 @@ record TwoSiteHealth(SitesCluster cluster) {
 
     private Optional<String> ofNodes(Topology topology) {
         Lab lab = cluster.lab();
-        ClusterInspector look = new ClusterInspector(lab.nodes());
-        List<String> writable = look.writable().stream().map(PostgresServer::name).toList();
+        ClusterInspector inspector = new ClusterInspector(lab.nodes());
+        List<String> writable = inspector.writable().stream().map(PostgresServer::name).toList();
         if (!writable.equals(List.of(topology.primary()))) {
             return Optional.of(
                     "%s are writable, but the primary is %s"
@@ -79,7 +79,7 @@ record TwoSiteHealth(SitesCluster cluster) {
         return lab.plan().nodeNames().stream()
                 .filter(node -> !node.equals(topology.primary()))
                 .map(node -> SlotNames.of(topology.epoch(), node))
-                .filter(slot -> !look.streamsThrough(lab.node(topology.primary()), slot))
+                .filter(slot -> !inspector.streamsThrough(lab.node(topology.primary()), slot))
                 .findFirst()
                 .map(
                         slot ->

@@ -73,13 +73,13 @@ class PatroniIT {
     /** Waits until every standby streams and replication is synchronous. */
     @BeforeEach
     void awaitWhole() {
-        ClusterInspector look = new ClusterInspector(lab.nodes());
+        ClusterInspector inspector = new ClusterInspector(lab.nodes());
         Await.until(
                 "a whole cluster",
                 TIMEOUT,
                 () ->
                         lab.primary()
-                                        .filter(primary -> look.streamingFrom(primary) == 2)
+                                        .filter(primary -> inspector.streamingFrom(primary) == 2)
                                         .isPresent()
                                 && new EtcdJsonClient(lab)
                                         .get(Key.topology(LabClusterFile.CLUSTER))

@@ -94,10 +94,10 @@ class SitesIT {
         Topology before = SITES.servingAtA();
         before.voters().forEach(voter -> lab.blockReplication(voter, before.primary()));
         new NodeData(lab.node(before.primary())).createLocally("ahead");
-        for (String far : Site.B.nodes()) {
+        for (String remote : Site.B.nodes()) {
             SitesLab.await(
-                    far + " to be ahead",
-                    () -> new NodeData(lab.node(far)).has("ahead").orElse(false));
+                    remote + " to be ahead",
+                    () -> new NodeData(lab.node(remote)).has("ahead").orElse(false));
         }
 
         // When

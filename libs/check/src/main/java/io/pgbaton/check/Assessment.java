@@ -122,16 +122,16 @@ final class Assessment {
         found.map(StandbyFitness.Hindrance::what)
                 .or(() -> manager.exclusionReason(standby))
                 .ifPresent(what -> blockers.put(standby.name(), what));
-        found.filter(hindrance -> hindrance.cure() != null)
+        found.filter(blocker -> blocker.cure() != null)
                 .ifPresent(
-                        hindrance ->
+                        blocker ->
                                 notes.add(
                                         ReadinessFinding.weak(
                                                 standby.name(),
                                                 "cannot take over immediately, because it "
-                                                        + hindrance.what()
+                                                        + blocker.what()
                                                         + ": "
-                                                        + hindrance.cure())));
+                                                        + blocker.cure())));
         return found.isEmpty();
     }
 

@@ -38,7 +38,7 @@ final class Loss {
     Claim of(List<Server> successors, Databases databases) {
         List<ServerSnapshot.Sender> acknowledging =
                 primary.senders().stream().filter(ServerSnapshot.Sender::acknowledges).toList();
-        List<String> away =
+        List<String> lost =
                 primary.commits()
                         .names()
                         .namesExcept(
@@ -47,7 +47,7 @@ final class Loss {
                                                 primary.senders().stream()
                                                         .map(ServerSnapshot.Sender::name))
                                         .toList());
-        waiting(acknowledging.size(), away);
+        waiting(acknowledging.size(), lost);
         unlogged(databases);
         if (successors.isEmpty()) {
             return discovered.loose().isEmpty()
@@ -121,10 +121,10 @@ final class Loss {
         return discovered.snapshots().positions().of(standby.snapshot()) >= primary.position();
     }
 
-    private void waiting(int acknowledging, List<String> away) {
+    private void waiting(int acknowledging, List<String> lost) {
         int needed = primary.commits().names().needed();
         String missing =
-                away.isEmpty() ? "" : " (not connected: %s)".formatted(Words.list(away, "and"));
+                lost.isEmpty() ? "" : " (not connected: %s)".formatted(Words.list(lost, "and"));
         if (!primary.commits().commitsAsynchronously() && acknowledging < needed) {
             notes.add(
                     ReadinessFinding.urgent(

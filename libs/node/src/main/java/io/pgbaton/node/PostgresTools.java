@@ -231,9 +231,9 @@ final class PostgresTools {
         Process process = start(command, Redirect.PIPE);
         Thread reader = Thread.ofVirtual().name("base-backup").start(() -> forwardOutput(process));
         try {
-            boolean good = ended(process);
+            boolean succeeded = ended(process);
             reader.join(OUTPUT_DRAIN_TIMEOUT);
-            return good;
+            return succeeded;
         } catch (InterruptedException e) {
             throw interrupted(e);
         } finally {

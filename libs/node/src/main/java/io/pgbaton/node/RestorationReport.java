@@ -48,7 +48,7 @@ record RestorationReport(
 
     private boolean put(Step step, String activity, long size, @Nullable RestoreResult result) {
         Key<RestoreProgress> key = Key.restored(cluster, node);
-        RestoreProgress its =
+        RestoreProgress progress =
                 new RestoreProgress(
                         node,
                         restoration.id(),
@@ -59,7 +59,7 @@ record RestorationReport(
                         clock.instant(),
                         result);
         try {
-            return ConfirmedWrite.put(store, key, store.get(key), its).isPresent();
+            return ConfirmedWrite.put(store, key, store.get(key), progress).isPresent();
         } catch (StoreUnavailable e) {
             // The next report will retry.
             return false;

@@ -197,7 +197,7 @@ final class RestoreStep {
                         () ->
                                 store.get(Key.roleSecrets(cluster))
                                         .map(Versioned::value)
-                                        .filter(its -> its.order().equals(restoration.id())),
+                                        .filter(secrets -> secrets.order().equals(restoration.id())),
                         Optional::isPresent)
                 .<Map<String, String>>map(RoleSecrets::byRole)
                 .orElse(Map.of());
@@ -210,7 +210,7 @@ final class RestoreStep {
     private static Map<String, RestoreProgress> nodes(ClusterSnapshot snapshot) {
         Map<String, RestoreProgress> nodes = new HashMap<>();
         snapshot.values(Key.restoredPrefix(snapshot.cluster()), RestoreProgress.class)
-                .forEach(its -> nodes.put(its.node(), its));
+                .forEach(progress -> nodes.put(progress.node(), progress));
         return nodes;
     }
 

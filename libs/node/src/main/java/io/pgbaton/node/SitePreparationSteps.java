@@ -102,7 +102,7 @@ final class SitePreparationSteps {
 
     private Map<String, SitePreparation.NodeReport> ask(
             List<ClusterSpec.Node> nodes, ClusterSpec spec) {
-        Map<String, SitePreparation.NodeReport> words = new ConcurrentHashMap<>();
+        Map<String, SitePreparation.NodeReport> reports = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (ClusterSpec.Node other : nodes) {
                 threads.execute(
@@ -111,14 +111,14 @@ final class SitePreparationSteps {
                                         .map(row -> row.strip().split("\\|", -1))
                                         .ifPresent(
                                                 row ->
-                                                        words.put(
+                                                        reports.put(
                                                                 other.name(),
                                                                 new SitePreparation.NodeReport(
                                                                         row[0],
                                                                         Promise.parse(row[1])))));
             }
         }
-        return words;
+        return reports;
     }
 
     /**

@@ -219,10 +219,10 @@ public final class Pods {
                 .build();
     }
 
-    static Probe command(int periodSeconds, int failures, String... words) {
+    static Probe command(int periodSeconds, int failures, String... arguments) {
         return new ProbeBuilder()
                 .withNewExec()
-                .withCommand(words)
+                .withCommand(arguments)
                 .endExec()
                 .withPeriodSeconds(periodSeconds)
                 .withFailureThreshold(failures)

@@ -83,21 +83,21 @@ public record PgBouncerPlan(
             return List.of(refusal.get());
         }
         List<PgBouncerAction> actions = new ArrayList<>();
-        boolean led = led(snapshot);
+        boolean routed = led(snapshot);
         if (queue) {
             pauses(snapshot, actions);
-        } else if (led) {
+        } else if (routed) {
             resumes(snapshot, actions);
         }
         if (!snapshot.fragment().equals(fragment().text())) {
             actions.add(new PgBouncerAction.WriteFragment(fragment()));
             actions.add(
-                    led && !queue
+                    routed && !queue
                             ? new PgBouncerAction.DeferredReload()
                             : new PgBouncerAction.Reload());
             return actions;
         }
-        if (!led) {
+        if (!routed) {
             actions.add(new PgBouncerAction.Reload());
             return actions;
         }

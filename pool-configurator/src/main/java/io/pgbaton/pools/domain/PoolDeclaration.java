@@ -81,13 +81,13 @@ public record PoolDeclaration(
      * rerouted. If that pool has never been routed successfully, the result leaves this pool
      * unchanged.
      *
-     * @param led the epoch that has been applied to the pool behind
+     * @param routedEpoch the epoch that has been applied to the pool behind
      */
-    public PoolDeclaration waitingFor(Epoch led) {
-        if (led.equals(Epoch.NONE)) {
+    public PoolDeclaration waitingFor(Epoch routedEpoch) {
+        if (routedEpoch.equals(Epoch.NONE)) {
             return NONE;
         }
-        return pauseReason != null || target == null || target.epoch().compareTo(led) <= 0
+        return pauseReason != null || target == null || target.epoch().compareTo(routedEpoch) <= 0
                 ? this
                 : new PoolDeclaration(target, new PauseReason.Following(target.epoch()), timeline);
     }

@@ -70,7 +70,7 @@ public final class PoolWorker implements AutoCloseable {
     private final Backoff retries;
     private final Thread thread;
     private volatile PoolDeclaration declared = PoolDeclaration.NONE;
-    private volatile Epoch led = Epoch.NONE;
+    private volatile Epoch routedEpoch = Epoch.NONE;
     private volatile PoolDeclaration effective = PoolDeclaration.NONE;
     private volatile PoolState state = new PoolState.Waiting();
     private volatile boolean closed;
@@ -117,12 +117,12 @@ public final class PoolWorker implements AutoCloseable {
     }
 
     private void follow(Epoch epoch) {
-        led = epoch;
+        routedEpoch = epoch;
         consider();
     }
 
     private synchronized void consider() {
-        PoolDeclaration now = ports.behind() == null ? declared : declared.waitingFor(led);
+        PoolDeclaration now = ports.behind() == null ? declared : declared.waitingFor(routedEpoch);
         if (!now.equals(effective)) {
             effective = now;
             wake();

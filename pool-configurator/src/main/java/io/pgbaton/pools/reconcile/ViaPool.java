@@ -9,9 +9,9 @@ public interface ViaPool extends AutoCloseable {
     /**
      * Reports the epoch that has been applied to this pool, now and whenever it increases.
      *
-     * @param led receives the epoch on any thread; must not block
+     * @param onRouted receives the epoch on any thread; must not block
      */
-    void follow(Consumer<Epoch> led);
+    void follow(Consumer<Epoch> onRouted);
 
     @Override
     void close();

@@ -26,12 +26,12 @@ class PgBouncerPlanProperties {
         // Given
         PgBouncerPlan plan = plan(5, queue);
         // When
-        int looks = 0;
+        int polls = 0;
         List<PgBouncerAction> actions = plan.next(Epoch.NONE, pool.look());
-        while (!actions.isEmpty() && looks < 6) {
+        while (!actions.isEmpty() && polls < 6) {
             actions.forEach(pool::perform);
             actions = plan.next(Epoch.NONE, pool.look());
-            looks++;
+            polls++;
         }
         // Then
         assertThat(actions).isEmpty();
@@ -65,7 +65,7 @@ class PgBouncerPlanProperties {
         boolean paused = pool.paused.getOrDefault("bills", false);
 
         // When
-        for (int looks = 0; looks < 6; looks++) {
+        for (int polls = 0; polls < 6; polls++) {
             plan.next(Epoch.NONE, pool.look()).forEach(pool::perform);
         }
 

@@ -58,20 +58,20 @@ public record PoolReachability(
     public static SwitchoverReport.Check check(
             ClusterSpec.Pool pool, Map<String, PoolReachability> pools) {
         String name = "pool " + pool.name();
-        PoolReachability sight = pools.get(pool.name());
-        if (sight != null && sight.outOfService()) {
+        PoolReachability reachability = pools.get(pool.name());
+        if (reachability != null && reachability.outOfService()) {
             return new SwitchoverReport.Check(
                     name, true, "receives no new clients, so the switchover does not wait for it");
         }
-        if (!pool.queues() && (sight == null || sight.reachable())) {
+        if (!pool.queues() && (reachability == null || reachability.reachable())) {
             String detail = "cannot queue its clients, so they will be disconnected";
             return new SwitchoverReport.Check(
-                    name, true, sight == null ? detail : sight.remarked(detail));
+                    name, true, reachability == null ? detail : reachability.remarked(detail));
         }
-        return sight == null
+        return reachability == null
                 ? new SwitchoverReport.Check(name, true, "not observed by any vantage recently")
                 : new SwitchoverReport.Check(
-                        name, sight.reachable(), sight.remarked(sight.detail()));
+                        name, reachability.reachable(), reachability.remarked(reachability.detail()));
     }
 
     private String remarked(String text) {

@@ -42,14 +42,14 @@ public final class SiteReports {
         for (ClusterSpec.Node node : snapshot.spec().allNodes()) {
             String name = node.name();
             Optional<Instant> until = snapshot.completeUntil(name, topology);
-            boolean far = snapshot.spec().isRemote(name);
+            boolean remote = snapshot.spec().isRemote(name);
             lines.add(
                     new SiteReport.NodeLine(
                             name,
-                            far ? sites.other() : sites.here(),
+                            remote ? sites.other() : sites.here(),
                             state(snapshot, name, topology),
                             until.orElse(null)));
-            if (node.promotable() && far != snapshot.spec().isRemote(topology.primary())) {
+            if (node.promotable() && remote != snapshot.spec().isRemote(topology.primary())) {
                 until.ifPresent(complete::add);
             }
         }

@@ -22,19 +22,19 @@ import java.util.function.Predicate;
 /**
  * A snapshot of the nodes of both sites. Has no side effects.
  *
- * @param looks the state of each node that responds
+ * @param states the state of each node that responds
  * @param refusing the nodes that refuse connections
  * @param unasked the nodes whose first check has not finished yet
  * @param promised the highest promise ever seen on each node; a promise never decreases (I12)
  */
 public record SiteSnapshot(
         ClusterSpec spec,
-        Map<String, SiteNodeState> looks,
+        Map<String, SiteNodeState> states,
         Set<String> refusing,
         Set<String> unasked,
         Map<String, Promise> promised) {
     public SiteSnapshot {
-        looks = Map.copyOf(looks);
+        states = Map.copyOf(states);
         refusing = Set.copyOf(refusing);
         unasked = Set.copyOf(unasked);
         promised = Map.copyOf(promised);
@@ -45,7 +45,7 @@ public record SiteSnapshot(
     }
 
     public Optional<SiteNodeState> of(String node) {
-        return Optional.ofNullable(looks.get(node));
+        return Optional.ofNullable(states.get(node));
     }
 
     /** Returns the nodes of this site that respond. */
@@ -95,7 +95,7 @@ public record SiteSnapshot(
      * primary is preferred; otherwise the newest copy that has reached any node is used.
      */
     public Optional<SiteNote.Serving> otherSiteNote() {
-        return looks.entrySet().stream()
+        return states.entrySet().stream()
                 .sorted(Comparator.comparing(node -> node.getValue().standby()))
                 .flatMap(node -> node.getValue().note(SiteNote.Serving.class).stream())
                 .filter(note -> spec.isRemote(note.topology().primary()))

@@ -76,10 +76,10 @@ public final class Judge {
             return Optional.empty();
         }
         Map<String, NodeState> others = new TreeMap<>(writable);
-        boolean led = others.remove(topology.primary()) != null;
+        boolean routed = others.remove(topology.primary()) != null;
         boolean old = others.values().stream().allMatch(s -> s.timeline() < topology.timeline());
         return Optional.of(
-                led && old
+                routed && old
                         ? new Verdict.Zombie(List.copyOf(others.keySet()))
                         : new Verdict.SplitBrain(List.copyOf(writable.keySet())));
     }

@@ -19,15 +19,15 @@ public record SignsOfLife(ClusterSpec spec, Topology topology, Evidence evidence
 
     /** Returns the evidence that a node is still alive, or empty if there is none. */
     public Optional<String> of(String node) {
-        for (Map.Entry<String, AgedObservation> sight : evidence.of(node).entrySet()) {
-            if (sight.getValue().fresh() && !sight.getValue().missed()) {
-                return Optional.of(node + " still responds to vantage " + sight.getKey());
+        for (Map.Entry<String, AgedObservation> observation : evidence.of(node).entrySet()) {
+            if (observation.getValue().fresh() && !observation.getValue().missed()) {
+                return Optional.of(node + " still responds to vantage " + observation.getKey());
             }
         }
-        boolean heard =
+        boolean responded =
                 node.equals(topology.primary())
                         && VoterEvidence.of(spec, topology, evidence, Set.of()).anyVouching();
-        return heard ? Optional.of("a voter still streams from " + node) : Optional.empty();
+        return responded ? Optional.of("a voter still streams from " + node) : Optional.empty();
     }
 
     /**

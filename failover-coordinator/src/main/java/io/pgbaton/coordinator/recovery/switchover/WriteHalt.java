@@ -270,9 +270,9 @@ public final class WriteHalt implements AutoCloseable {
                                 + "; commit");
     }
 
-    private boolean within(Deadline deadline, String look) throws NodeException {
+    private boolean within(Deadline deadline, String query) throws NodeException {
         ControlSession control = opening.join();
-        return deadline.poll().until(() -> control.execute(look).isTrue());
+        return deadline.poll().until(() -> control.execute(query).isTrue());
     }
 
     /**

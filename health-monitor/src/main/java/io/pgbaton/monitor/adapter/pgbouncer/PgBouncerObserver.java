@@ -221,9 +221,9 @@ public final class PgBouncerObserver implements PoolObserver {
                         logins == null ? applications.refused(now) : logins,
                         queryWaitMillis(settings),
                         applications.clients(now));
-        boolean calm =
+        boolean idle =
                 paused.isEmpty() && seen.logins() == null && !applications.mayBeRejected(now);
-        settled = calm ? new Settled(seen, routes(rows)) : null;
+        settled = idle ? new Settled(seen, routes(rows)) : null;
         return seen;
     }
 

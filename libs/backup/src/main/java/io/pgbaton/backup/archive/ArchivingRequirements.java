@@ -69,9 +69,9 @@ public final class ArchivingRequirements {
         try (Session session =
                 dialer.connect(
                         spec.nodeOrThrow(primary).address(), PrimaryServer.login(spec), timeout)) {
-            String hindrance = archivingBlocker(session, spec, primary, RESTART, timeout);
-            if (hindrance != null) {
-                throw new BackupException(hindrance);
+            String blocker = archivingBlocker(session, spec, primary, RESTART, timeout);
+            if (blocker != null) {
+                throw new BackupException(blocker);
             }
         } catch (NodeException e) {
             throw new BackupException("cannot query the primary: " + e.getMessage(), e);

@@ -27,10 +27,10 @@ public record RemovalMarker(String node, boolean primary, Promise promise) {
         if (setting == null) {
             return Optional.empty();
         }
-        String[] words = setting.split(" ", -1);
+        String[] arguments = setting.split(" ", -1);
         RemovalMarker marker =
                 new RemovalMarker(
-                        words[0], words.length > 1 && words[1].equals("primary"), promised);
+                        arguments[0], arguments.length > 1 && arguments[1].equals("primary"), promised);
         return Optional.of(marker).filter(valid -> valid.setting().equals(setting));
     }
 

@@ -460,7 +460,7 @@ public record ClusterSpec(
 
     /** Returns whether the named node is at the other site. */
     public boolean isRemote(String node) {
-        return remoteNodes().stream().anyMatch(far -> far.name().equals(node));
+        return remoteNodes().stream().anyMatch(remote -> remote.name().equals(node));
     }
 
     /** Returns the pool with the given name, if there is one. */

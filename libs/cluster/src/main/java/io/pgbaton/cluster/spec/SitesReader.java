@@ -115,11 +115,11 @@ final class SitesReader {
         if (!nodes.containsValue("") && !first.equals(second)) {
             List.of(first, second).forEach(site -> check(site, all.durability()));
         }
-        List<ClusterSpec.Node> far =
+        List<ClusterSpec.Node> remote =
                 all.nodes().stream().filter(node -> !here.equals(nodes.get(node))).toList();
         return all.at(
-                new Sites(first, second, here, maxLag, afterOutage, far),
-                all.nodes().stream().filter(node -> !far.contains(node)).toList(),
+                new Sites(first, second, here, maxLag, afterOutage, remote),
+                all.nodes().stream().filter(node -> !remote.contains(node)).toList(),
                 all.pools().stream().filter(pool -> here.equals(pools.get(pool))).toList());
     }
 

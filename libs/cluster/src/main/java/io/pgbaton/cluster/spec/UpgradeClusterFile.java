@@ -40,10 +40,10 @@ public record UpgradeClusterFile(int from, int to) {
         Node spec = value(root, "spec");
         String cluster = text(value(value(root, "metadata"), "name"));
         for (Node node : ((SequenceNode) value(spec, "nodes")).getValue()) {
-            MappingNode its = (MappingNode) node;
-            change(its, "name", this::name);
-            if (!change(its, "port", UpgradeClusterFile::adjacentPort)) {
-                add(its, "port", Tag.INT, adjacentPort(DEFAULT_PORT));
+            MappingNode section = (MappingNode) node;
+            change(section, "name", this::name);
+            if (!change(section, "port", UpgradeClusterFile::adjacentPort)) {
+                add(section, "port", Tag.INT, adjacentPort(DEFAULT_PORT));
             }
         }
         find(spec, "restart").ifPresent(restart -> words((SequenceNode) value(restart, "command")));

@@ -149,7 +149,7 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     private synchronized void take(EtcdCache.ChangeBatch changes) {
-        if (changes.anew()) {
+        if (changes.fromScratch()) {
             parts.values().forEach(ClusterParts::markStaleAfterDataLoss);
         }
         Set<String> changed = new LinkedHashSet<>();

@@ -53,10 +53,10 @@ public final class EtcdCache implements AutoCloseable {
      * A batch of changes that were detected together. It never has only a part of a transaction.
      *
      * @param revision the etcd revision up to which no change is missing
-     * @param anew whether etcd has lost data; the batch then reports every key that etcd lacks as
+     * @param fromScratch whether etcd has lost data; the batch then reports every key that etcd lacks as
      *     deleted, and repeats every key that it has
      */
-    public record ChangeBatch(long revision, boolean anew, List<KeyChange> changes) {}
+    public record ChangeBatch(long revision, boolean fromScratch, List<KeyChange> changes) {}
 
     private final Store store;
     private final String prefix;
@@ -79,7 +79,7 @@ public final class EtcdCache implements AutoCloseable {
     private volatile @Nullable String refusal;
     private volatile long contactAt;
     private long readAt;
-    private boolean away;
+    private boolean unavailable;
     private volatile long servedCalls;
 
     /**
@@ -117,8 +117,8 @@ public final class EtcdCache implements AutoCloseable {
         try {
             take(list());
         } catch (StoreUnavailable e) {
-            if (!away) {
-                away = true;
+            if (!unavailable) {
+                unavailable = true;
                 LOG.infof(
                         "etcd is unavailable, keeping cached state prefix=%s reason=%s",
                         prefix, e.getMessage());
@@ -129,7 +129,7 @@ public final class EtcdCache implements AutoCloseable {
             return false;
         }
         servedCalls = served;
-        away = false;
+        unavailable = false;
         refusal = null;
         loaded = true;
         answers = true;

@@ -184,8 +184,8 @@ class EtcdCacheTest {
         store.away(false);
 
         // Then: if the cache's thread were still running, it would retry every 250 ms
-        int looks = heard.looks.get() + 1;
-        await().during(Duration.ofMillis(800)).until(() -> heard.looks.get() <= looks);
+        int polls = heard.looks.get() + 1;
+        await().during(Duration.ofMillis(800)).until(() -> heard.looks.get() <= polls);
         assertThat(heard.reported).isEmpty();
     }
 

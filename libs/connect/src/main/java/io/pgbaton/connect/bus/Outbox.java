@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Outbox {
 
     private final int capacity;
-    private final TreeMap<Long, Envelope> news = new TreeMap<>();
+    private final TreeMap<Long, Envelope> events = new TreeMap<>();
     private final TreeMap<Long, Envelope> observations = new TreeMap<>();
 
     /** The sequence number of the latest low-priority event of each subject. */
@@ -138,7 +138,7 @@ final class Outbox {
             dueUpTo = sequence;
             dueAt = Long.MAX_VALUE;
         }
-        TreeMap<Long, Envelope> from = news.isEmpty() ? observations : news;
+        TreeMap<Long, Envelope> from = events.isEmpty() ? observations : events;
         Map.Entry<Long, Envelope> first = from.firstEntry();
         if (first == null || first.getKey() > dueUpTo) {
             return null;
@@ -157,7 +157,7 @@ final class Outbox {
         }
         unusable = Set.copyOf(topics);
         TreeMap<Long, Envelope> all = new TreeMap<>();
-        for (TreeMap<Long, Envelope> part : List.of(news, observations, held)) {
+        for (TreeMap<Long, Envelope> part : List.of(events, observations, held)) {
             all.putAll(part);
             part.clear();
         }
@@ -191,7 +191,7 @@ final class Outbox {
 
     /** Returns the number of queued events that are not held back. */
     synchronized int sendable() {
-        return news.size() + observations.size();
+        return events.size() + observations.size();
     }
 
     /** Returns the number of events dropped since the queue was created. */
@@ -205,7 +205,7 @@ final class Outbox {
 
     private void put(Entry entry) {
         if (!unusable.contains(entry.topic())) {
-            (entry.observation() ? observations : news).put(entry.sequence(), entry.envelope());
+            (entry.observation() ? observations : events).put(entry.sequence(), entry.envelope());
         } else if (entry.observation()) {
             dropped++;
         } else {
@@ -214,7 +214,7 @@ final class Outbox {
         if (size() > capacity) {
             // Once held-back events fill more than half of the queue, they are dropped before
             // observations.
-            TreeMap<Long, Envelope> victims = observations.isEmpty() ? news : observations;
+            TreeMap<Long, Envelope> victims = observations.isEmpty() ? events : observations;
             (victims.isEmpty() || held.size() > capacity / 2 ? held : victims).pollFirstEntry();
             dropped++;
         }

@@ -57,8 +57,8 @@ final class CallFailed extends RuntimeException {
      * has another cause and may be temporary.
      */
     @Nullable String accessDenial() {
-        String words = AccessRefusal.describe(status);
-        return words == null ? null : member + " " + words;
+        String message = AccessRefusal.describe(status);
+        return message == null ? null : member + " " + message;
     }
 
     /**

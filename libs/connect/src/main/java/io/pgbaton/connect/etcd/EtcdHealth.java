@@ -81,14 +81,14 @@ final class EtcdHealth implements AutoCloseable {
 
     private void run() {
         long patientUntil = System.nanoTime() + START.toNanos();
-        for (int look = 0; running; look++) {
+        for (int attempt = 0; running; attempt++) {
             EtcdMember first = members.inOrder().getFirst();
             // The first rounds measure the latency, which a starting process overestimates.
-            boolean firstDue = look < ALL || proof.needsProbe();
+            boolean firstDue = attempt < ALL || proof.needsProbe();
             for (EtcdMember member : members.all()) {
                 member.reconnectIfFailing();
                 boolean due =
-                        look % ALL == 0
+                        attempt % ALL == 0
                                 || (member == first && firstDue)
                                 || member.failure() != null;
                 if (due && !member.isProbing()) {

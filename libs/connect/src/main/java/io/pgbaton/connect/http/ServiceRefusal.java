@@ -7,11 +7,11 @@ package io.pgbaton.connect.http;
 public final class ServiceRefusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    ServiceRefusal(String words) {
-        super(words);
+    ServiceRefusal(String message) {
+        super(message);
     }
 
-    ServiceRefusal(String words, Throwable cause) {
-        super(words, cause);
+    ServiceRefusal(String message, Throwable cause) {
+        super(message, cause);
     }
 }

@@ -213,9 +213,9 @@ public final class ControlSession implements AutoCloseable {
      * Checks the lease, and then sends a statement together with read-only queries that run right
      * after it, without a round trip in between.
      */
-    public List<Rows> execute(String sql, String... looks) throws NodeException {
+    public List<Rows> execute(String sql, String... queries) throws NodeException {
         guard.check(step);
-        List<String> all = new ArrayList<>(List.of(looks));
+        List<String> all = new ArrayList<>(List.of(queries));
         all.addFirst(sql);
         return session.query(all, step);
     }

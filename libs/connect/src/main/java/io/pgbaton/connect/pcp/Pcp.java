@@ -131,7 +131,7 @@ public final class Pcp implements AutoCloseable {
     public Map<Integer, DetachInfo> detachments(Collection<Integer> backends, boolean premature)
             throws PcpFailure {
         Map<Integer, List<String>> gone = new HashMap<>();
-        LocalDateTime led = LocalDateTime.MIN;
+        LocalDateTime routedAt = LocalDateTime.MIN;
         boolean sure = false;
         for (int backend : backends) {
             List<String> checks = checks(backend);
@@ -140,8 +140,8 @@ public final class Pcp implements AutoCloseable {
             boolean primary = checks.get(ROLE).equals("primary");
             if (!used) {
                 gone.put(backend, checks);
-            } else if (primary || !sure && changed.isAfter(led)) {
-                led = changed;
+            } else if (primary || !sure && changed.isAfter(routedAt)) {
+                routedAt = changed;
                 sure |= primary;
             }
         }
@@ -149,7 +149,7 @@ public final class Pcp implements AutoCloseable {
         for (Map.Entry<Integer, List<String>> node : gone.entrySet()) {
             LocalDateTime at = time(node.getValue().get(CHANGED)).orElseThrow(this::garbled);
             LocalDateTime failed = time(node.getValue().get(FAILED)).orElse(null);
-            departures.put(node.getKey(), new DetachInfo(at, failed, led, premature));
+            departures.put(node.getKey(), new DetachInfo(at, failed, routedAt, premature));
         }
         return departures;
     }

@@ -53,7 +53,7 @@ final class LoginSlots {
         private @Nullable Object keptFor;
 
         /** The age at which an unfinished login is replaced. */
-        private Duration life = MIN_LIFE;
+        private Duration lifetime = MIN_LIFE;
 
         private Slot(Key key) {
             this.key = key;
@@ -78,7 +78,7 @@ final class LoginSlots {
         private boolean isUseful(PendingLogin login) {
             return login.result().isDone()
                     ? login.isConnected()
-                    : login.duration().compareTo(life) < 0;
+                    : login.duration().compareTo(lifetime) < 0;
         }
 
         /** Closes the login that is kept, if there is one. */
@@ -99,7 +99,7 @@ final class LoginSlots {
         /** Gives the next login twice the time that this one has taken. */
         void recordEnd(PendingLogin login) {
             Duration doubled = login.duration().multipliedBy(2);
-            life = Collections.max(List.of(MIN_LIFE, Collections.min(List.of(doubled, MAX_LIFE))));
+            lifetime = Collections.max(List.of(MIN_LIFE, Collections.min(List.of(doubled, MAX_LIFE))));
         }
 
         /** Releases the slot for the next caller. */
@@ -132,7 +132,7 @@ final class LoginSlots {
 
     private synchronized void leave(Slot slot) {
         slot.lastUsed = nanoTime.getAsLong();
-        if (--slot.callers == 0 && slot.kept == null && slot.life.equals(MIN_LIFE)) {
+        if (--slot.callers == 0 && slot.kept == null && slot.lifetime.equals(MIN_LIFE)) {
             slots.remove(slot.key);
         } else if (!sweeping) {
             sweeping = true;

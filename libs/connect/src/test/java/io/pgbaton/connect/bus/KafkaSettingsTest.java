@@ -41,16 +41,16 @@ class KafkaSettingsTest {
     @Test
     void shouldRaiseAllTimeoutsWithTheRequestTimeout() {
         // Given
-        Brokers far = new Brokers("kafka1:9093", Map.of("request.timeout.ms", "30000"));
+        Brokers remote = new Brokers("kafka1:9093", Map.of("request.timeout.ms", "30000"));
 
         // Then
         assertThat(KafkaSettings.producer(BROKERS)).containsEntry("request.timeout.ms", 1_000);
-        assertThat(KafkaSettings.producer(far))
+        assertThat(KafkaSettings.producer(remote))
                 .containsEntry("request.timeout.ms", 30_000)
                 .containsEntry("delivery.timeout.ms", 60_000)
                 .containsEntry("socket.connection.setup.timeout.ms", 15_000);
-        assertThat(KafkaSettings.consumer(far)).containsEntry("default.api.timeout.ms", 45_000);
-        assertThat(KafkaSettings.admin(far)).containsEntry("request.timeout.ms", 60_000);
+        assertThat(KafkaSettings.consumer(remote)).containsEntry("default.api.timeout.ms", 45_000);
+        assertThat(KafkaSettings.admin(remote)).containsEntry("request.timeout.ms", 60_000);
     }
 
     @Test

@@ -123,10 +123,10 @@ final class Admission {
                         .filter(journal -> !journal.value().phase().terminal())
                         .isPresent()
                 || snapshot.get(Key.restoration(cluster))
-                        .filter(order -> !order.value().hasEnded())
+                        .filter(request -> !request.value().hasEnded())
                         .isPresent()
                 || snapshot.get(Key.majorUpgrade(cluster))
-                        .filter(order -> !order.value().hasEnded())
+                        .filter(request -> !request.value().hasEnded())
                         .isPresent();
     }
 

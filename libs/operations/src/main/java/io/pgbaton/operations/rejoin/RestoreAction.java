@@ -110,9 +110,9 @@ public sealed interface RestoreAction {
     /** Returns whether a node has reported the given step of this restore, or a later one. */
     private static boolean hasReported(
             Restoration restoration, Map<String, RestoreProgress> nodes, String node, Step step) {
-        RestoreProgress its = nodes.get(node);
-        return its != null
-                && its.order().equals(restoration.id())
-                && its.step().compareTo(step) >= 0;
+        RestoreProgress progress = nodes.get(node);
+        return progress != null
+                && progress.order().equals(restoration.id())
+                && progress.step().compareTo(step) >= 0;
     }
 }

@@ -47,20 +47,20 @@ public record SitePreparation(
      * Decides how the node may start.
      *
      * @param usual the decision that would apply in a cluster with one site
-     * @param asking queries the given nodes in parallel, and returns the replies of those that
+     * @param query queries the given nodes in parallel, and returns the replies of those that
      *     respond
      */
     public Preparation of(
             Preparation usual,
             Preparation.Node node,
             Data data,
-            Function<List<ClusterSpec.Node>, Map<String, NodeReport>> asking) {
+            Function<List<ClusterSpec.Node>, Map<String, NodeReport>> query) {
         Topology topology = known.topology();
         return switch (usual) {
             case Preparation.Wait wait -> wait;
             case Preparation.BecomeStandby follow -> follow(follow, node.name(), data);
             case Preparation.StartUnchanged as when !node.standby() ->
-                    data.timeline() == 0 ? as : asPrimary(as, node, asking);
+                    data.timeline() == 0 ? as : asPrimary(as, node, query);
             case Preparation.StartUnchanged as ->
                     topology != null && shouldRebuildNow(node, data, topology)
                             ? follow(
@@ -126,7 +126,7 @@ public record SitePreparation(
     private Preparation asPrimary(
             Preparation.StartUnchanged usual,
             Preparation.Node node,
-            Function<List<ClusterSpec.Node>, Map<String, NodeReport>> asking) {
+            Function<List<ClusterSpec.Node>, Map<String, NodeReport>> query) {
         Sites sites = Objects.requireNonNull(spec.sites());
         Epoch ours =
                 Stream.of(
@@ -147,7 +147,7 @@ public record SitePreparation(
             return replaced;
         }
         if (record != null
-                && asking
+                && query
                         .apply(
                                 spec.nodes().stream()
                                         .filter(other -> !other.name().equals(node.name()))
@@ -160,11 +160,11 @@ public record SitePreparation(
                                                 word.getKey(), word.getValue().started()))) {
             return usual;
         }
-        Collection<NodeReport> far = asking.apply(spec.remoteNodes()).values();
-        if (far.stream().anyMatch(word -> later.test(word.promise().epoch()))) {
+        Collection<NodeReport> remote = query.apply(spec.remoteNodes()).values();
+        if (remote.stream().anyMatch(word -> later.test(word.promise().epoch()))) {
             return replaced;
         }
-        return !far.isEmpty() || record == null || sites.afterOutage() == Sites.AfterOutage.SERVE
+        return !remote.isEmpty() || record == null || sites.afterOutage() == Sites.AfterOutage.SERVE
                 ? usual
                 : new Preparation.Wait(
                         "all of site %s was down, and site %s cannot be reached to check whether it is active; see pgbaton site status"

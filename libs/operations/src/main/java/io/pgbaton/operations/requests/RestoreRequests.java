@@ -137,8 +137,8 @@ public final class RestoreRequests {
                 snapshot
                         .values(Key.restoredPrefix(snapshot.cluster()), RestoreProgress.class)
                         .stream()
-                        .filter(its -> its.order().equals(last.id()))
-                        .filter(its -> its.step() == RestoreProgress.Step.READY)
+                        .filter(progress -> progress.order().equals(last.id()))
+                        .filter(progress -> progress.step() == RestoreProgress.Step.READY)
                         .map(RestoreProgress::node)
                         .filter(node -> !gone.contains(node))
                         .sorted()
@@ -218,7 +218,7 @@ public final class RestoreRequests {
                         .map(EpochRecord::epoch);
         Stream<Epoch> restored =
                 snapshot.get(Key.restoration(cluster)).stream()
-                        .map(order -> order.value().promise().epoch());
+                        .map(request -> request.value().promise().epoch());
         return Stream.of(pools, begun, restored)
                 .flatMap(epochs -> epochs)
                 .max(Comparator.naturalOrder())

@@ -70,7 +70,7 @@ final class CurrentFailureForecast {
                         .filter(journal -> !journal.value().phase().terminal())
                         .isPresent()
                 || store.get(Key.restoration(cluster))
-                        .filter(order -> !order.value().hasEnded())
+                        .filter(request -> !request.value().hasEnded())
                         .isPresent()
                 || store.get(Key.siteReport(cluster))
                         .filter(site -> site.value().role() != SiteReport.Role.SERVES)

@@ -112,10 +112,10 @@ public final class MonitorClient implements AutoCloseable {
 
     /**
      * Asynchronously requests a monitor's observations of the clusters that have changed, to be
-     * sent as soon as its count of changes exceeds {@code news}. An older monitor sends all.
+     * sent as soon as its count of changes exceeds {@code changeCount}. An older monitor sends all.
      */
-    public CompletableFuture<Answer> fetchAfter(String address, long news, Duration timeout) {
-        return get(address, timeout, "after=" + news, "changed=true");
+    public CompletableFuture<Answer> fetchAfter(String address, long changeCount, Duration timeout) {
+        return get(address, timeout, "after=" + changeCount, "changed=true");
     }
 
     /**

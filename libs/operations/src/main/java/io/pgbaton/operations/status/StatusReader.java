@@ -325,8 +325,8 @@ public final class StatusReader {
                 : monitors.values().stream().anyMatch(monitor -> monitor.publicKey() != null);
     }
 
-    private static <T extends OperatorRequest> @Nullable T underWay(@Nullable T order) {
-        return order == null || order.hasEnded() ? null : order;
+    private static <T extends OperatorRequest> @Nullable T underWay(@Nullable T request) {
+        return request == null || request.hasEnded() ? null : request;
     }
 
     private static <T> @Nullable T value(Store store, Key<T> key) {

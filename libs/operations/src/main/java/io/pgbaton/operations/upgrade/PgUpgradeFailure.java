@@ -44,12 +44,12 @@ final class PgUpgradeFailure {
     }
 
     private static String shown(Program.Result ended, String found) {
-        String words = found.isEmpty() ? last(ended.output()) : found;
+        String message = found.isEmpty() ? last(ended.output()) : found;
         return "pg_upgrade exited with status "
                 + ended.status()
-                + (words.isEmpty()
+                + (message.isEmpty()
                         ? ""
-                        : ": " + words.substring(0, Math.min(words.length(), MAX_LENGTH)));
+                        : ": " + message.substring(0, Math.min(message.length(), MAX_LENGTH)));
     }
 
     /**

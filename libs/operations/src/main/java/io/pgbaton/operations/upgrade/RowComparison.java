@@ -252,8 +252,8 @@ public final class RowComparison {
                         > LAST_MILLIS;
         List<Difference> found = new ArrayList<>();
         doubts.forEach(
-                (database, its) ->
-                        its.stream()
+                (database, own) ->
+                        own.stream()
                                 .filter(doubt -> doubt.other() || late)
                                 .map(
                                         doubt ->
@@ -271,8 +271,8 @@ public final class RowComparison {
         return ROWS_OF + SchemaChanges.qualifyWithDatabase(database, table);
     }
 
-    private boolean batch(String database, boolean onceMore) throws NodeException {
-        Batch batch = doubtful(database, onceMore);
+    private boolean batch(String database, boolean recheck) throws NodeException {
+        Batch batch = doubtful(database, recheck);
         List<Piece> ours = batch.pieces();
         if (ours.isEmpty()) {
             return false;
@@ -306,12 +306,12 @@ public final class RowComparison {
         return true;
     }
 
-    private Batch doubtful(String database, boolean onceMore) throws NodeException {
+    private Batch doubtful(String database, boolean recheck) throws NodeException {
         Rows rows =
                 serving.ask(
                         database,
                         "select relation, number, sum, millis from pgbaton_upgrade.doubtful(%d, %d, %s)"
-                                .formatted(BATCH_MILLIS, TRIES, onceMore));
+                                .formatted(BATCH_MILLIS, TRIES, recheck));
         return new Batch(
                 pieces(rows),
                 IntStream.range(0, rows.size())

@@ -28,18 +28,18 @@ public final class StoredViaPool implements ViaPool {
     }
 
     @Override
-    public void follow(Consumer<Epoch> led) {
-        EtcdCache followed = new EtcdCache(store, key.path(), changes -> tell(led));
+    public void follow(Consumer<Epoch> onRouted) {
+        EtcdCache followed = new EtcdCache(store, key.path(), changes -> tell(onRouted));
         cache = followed;
         followed.startSyncing(POLL_INTERVAL);
     }
 
-    private void tell(Consumer<Epoch> led) {
+    private void tell(Consumer<Epoch> onRouted) {
         EtcdCache followed = cache;
         if (followed != null) {
             followed.entryAt(key.path())
                     .map(entry -> store.read(entry, AppliedPool.class).value().epoch())
-                    .ifPresent(led);
+                    .ifPresent(onRouted);
         }
     }
 

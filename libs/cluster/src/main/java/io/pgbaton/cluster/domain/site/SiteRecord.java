@@ -70,9 +70,9 @@ public record SiteRecord(
      * history.
      */
     public SiteRecord withRejoined(Collection<String> nodes) {
-        Map<String, BranchPoint> away = new TreeMap<>(left);
-        away.keySet().removeAll(nodes);
-        return new SiteRecord(replacedIn, witnesses, away, astray);
+        Map<String, BranchPoint> remaining = new TreeMap<>(left);
+        remaining.keySet().removeAll(nodes);
+        return new SiteRecord(replacedIn, witnesses, remaining, astray);
     }
 
     /**
