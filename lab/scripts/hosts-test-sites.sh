@@ -117,15 +117,14 @@ case_sites-upkeep() {
     pgbaton hosts renew "${site_a[@]}"
     both_sites_refuse 'No database is created' --limit site_a
     both_sites site
-    await "site a is ready to take over" ready_to_take_over db1
+    switch_sites db1
     step "upgrading both sites while clients write at the active one"
-    addresses=$at_site_b begin_load 6432
+    begin_load 6432
     pgbaton hosts newer
     both_sites upgrade
     end_load
     for name in "${site_a[@]}" "${site_b[@]}"; do
         [[ $(pgbaton hosts sh "$name" dpkg-query --show pgbaton postgresql-17 | grep -c '+newer$') == 2 ]] || fail "$name was not upgraded"
     done
-    switch_sites db1
     rows_after_disaster
 }
