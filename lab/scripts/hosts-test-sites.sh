@@ -26,12 +26,13 @@ both_sites_refuse() {
     grep -q "$1" "$log" || fail "the playbook failed without reporting: $1"
 }
 
-# ready_to_take_over HOST: succeeds if the host's site is ready, and all four standbys replicate.
+# ready_to_take_over HOST: succeeds if the host's site is ready, and all four standbys replicate, including the host's.
 ready_to_take_over() {
     local status
     status=$(pgbaton hosts sh "$1" pgbaton site status)
     echo "$status"
-    [[ $status == *'A takeover would work'* && $(grep -E '^db[1-5] +[ab] +replicating' -c <<<"$status") == 4 ]]
+    [[ $status == *'A takeover would work'* && $(grep -E '^db[1-5] +[ab] +replicating' -c <<<"$status") == 4 ]] &&
+        grep -qE "^$1 +[ab] +replicating" <<<"$status"
 }
 
 # switch_sites HOST: makes the host's site active while clients write through the pools of site a.
