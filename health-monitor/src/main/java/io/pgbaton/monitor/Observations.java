@@ -159,7 +159,8 @@ final class Observations {
     /** Returns the latest observations of the clusters that have changed since this counter. */
     Newest changedSince(String vantage, Instant at, boolean overloaded, long known) {
         long changeCount = newsSignal.count();
-        List<String> clusters = known < 0 || known > changeCount ? null : newsSignal.changedSince(known);
+        List<String> clusters =
+                known < 0 || known > changeCount ? null : newsSignal.changedSince(known);
         return response(vantage, at, changeCount, overloaded, clusters);
     }
 

@@ -1,7 +1,7 @@
 package io.pgbaton.lab;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -203,7 +203,13 @@ class ArchitectureTest {
     /** The JDK has one name resolver per process, which it creates without any arguments. */
     @ArchTest
     static final ArchRule shouldNotAssignStaticFields =
-            fields().that().areStatic().and().areDeclaredInClassesThat().resideOutsideOfPackages("io.pgbaton.connect.dns..", "io.pgbaton.lab..").should().beFinal();
+            fields().that()
+                    .areStatic()
+                    .and()
+                    .areDeclaredInClassesThat()
+                    .resideOutsideOfPackages("io.pgbaton.connect.dns..", "io.pgbaton.lab..")
+                    .should()
+                    .beFinal();
 
     /** All HTTP requests use one client, which puts limits on responses. */
     @ArchTest

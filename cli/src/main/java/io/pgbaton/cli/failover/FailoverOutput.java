@@ -95,7 +95,8 @@ final class FailoverOutput {
 
     /** Prints the result and returns the exit status. */
     int printResult(ForcedFailoverRequest request) {
-        boolean succeeded = request.state() == ForcedFailoverRequest.State.DONE || isFeasible(request);
+        boolean succeeded =
+                request.state() == ForcedFailoverRequest.State.DONE || isFeasible(request);
         if (root.json()) {
             root.printJson(request);
             return succeeded ? 0 : 1;

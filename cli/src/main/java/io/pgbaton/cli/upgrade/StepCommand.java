@@ -157,7 +157,8 @@ abstract class StepCommand extends ClusterCommand {
                         .println(
                                 "the PostgreSQL %d data will be deleted on: %s%nyou cannot switch back afterwards"
                                         .formatted(
-                                                upgrade.get().inactiveVersion(), nodes(upgrade.get())));
+                                                upgrade.get().inactiveVersion(),
+                                                nodes(upgrade.get())));
                 top().out().flush();
             }
             confirmation.require(top(), cluster);

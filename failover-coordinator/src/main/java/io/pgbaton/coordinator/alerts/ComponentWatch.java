@@ -195,7 +195,8 @@ final class ComponentWatch {
                                 shut.put(pool, reachability.shut());
                             }
                             List<String> held =
-                                    pausedByOthers(pool, reachability.paused(), topology, suspected);
+                                    pausedByOthers(
+                                            pool, reachability.paused(), topology, suspected);
                             if (!held.isEmpty()) {
                                 paused.put(pool, held);
                             }

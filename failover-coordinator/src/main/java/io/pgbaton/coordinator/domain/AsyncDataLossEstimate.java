@@ -97,7 +97,8 @@ public final class AsyncDataLossEstimate {
                 .filter(
                         observation ->
                                 observation.getValue().alive()
-                                        || observation.getValue()
+                                        || observation
+                                                .getValue()
                                                 .restarting(spec.failover().restartGrace()))
                 .map(Map.Entry::getKey)
                 .min(Comparator.naturalOrder());

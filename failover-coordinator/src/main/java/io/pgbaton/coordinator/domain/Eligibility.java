@@ -72,7 +72,11 @@ public final class Eligibility {
                         || spec.failover().region() != ClusterSpec.Region.SAME;
         return eligibility
                 .require(found.get().promotable(), Objection.NOT_PROMOTABLE)
-                .require(anywhere || region.equals(homeRegion), Objection.ABROAD, region, homeRegion);
+                .require(
+                        anywhere || region.equals(homeRegion),
+                        Objection.ABROAD,
+                        region,
+                        homeRegion);
     }
 
     /**

@@ -114,7 +114,8 @@ public record ForcePreflight(
     private Candidates candidates(SortedMap<String, NodeState> standbys, boolean votersOnly) {
         SortedMap<String, NodeState> responding = new TreeMap<>(standbys);
         if (votersOnly) {
-            responding.keySet()
+            responding
+                    .keySet()
                     .removeIf(node -> rules.stream().noneMatch(r -> r.voters().contains(node)));
         }
         return new Candidates(
@@ -239,7 +240,8 @@ public record ForcePreflight(
         if (to != null) {
             return new Check("candidate", true, to + " has WAL up to " + candidates.walEndText(to));
         }
-        Collection<String> asked = wanted == null ? candidates.responding().keySet() : List.of(wanted);
+        Collection<String> asked =
+                wanted == null ? candidates.responding().keySet() : List.of(wanted);
         List<String> against = new ArrayList<>();
         asked.forEach(
                 node -> candidates.objection(node).ifPresent(o -> against.add(node + " " + o)));

@@ -71,7 +71,8 @@ final class PatroniDrain {
                 .allMatch(
                         pool -> {
                             PoolReachability reachability = seen.get(pool.name());
-                            return reachability != null && reachability.paused().containsAll(pool.databases());
+                            return reachability != null
+                                    && reachability.paused().containsAll(pool.databases());
                         });
     }
 

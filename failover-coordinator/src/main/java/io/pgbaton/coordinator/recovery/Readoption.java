@@ -115,7 +115,8 @@ public final class Readoption {
 
     private boolean isOnSealedTimeline(String node) {
         try (Session session = access.openUnlocked(node)) {
-            return Promotion.parseState(session.query(Promotion.STATE_QUERY, access.timing().step()))
+            return Promotion.parseState(
+                                    session.query(Promotion.STATE_QUERY, access.timing().step()))
                             instanceof Promotion.State.Writable(int timeline)
                     && timeline == topology().timeline();
         } catch (NodeException e) {

@@ -214,7 +214,8 @@ public final class InPlaceRestores {
                 Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
                 continue;
             }
-            Duration silent = timers.track(node.name(), progress == null ? restoration.id() : progress.at());
+            Duration silent =
+                    timers.track(node.name(), progress == null ? restoration.id() : progress.at());
             if (progress == null || silent.compareTo(SILENT) > 0) {
                 Optional.ofNullable(problems.remove(node.name()))
                         .ifPresent(why -> alert(node.name(), why));
@@ -227,7 +228,9 @@ public final class InPlaceRestores {
             }
             waits.add(
                     node.name()
-                            + (progress == null ? " is waiting for its restart" : " " + progress.doing()));
+                            + (progress == null
+                                    ? " is waiting for its restart"
+                                    : " " + progress.doing()));
         }
         return String.join("; ", waits);
     }

@@ -78,7 +78,8 @@ public final class SiteViewBuilder {
 
     /** Adds a standby that has replayed an epoch's marker, and now has no WAL receiver. */
     public SiteViewBuilder disconnected(String node, long epoch, String primary) {
-        states.put(node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON, 0));
+        states.put(
+                node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON, 0));
         return this;
     }
 

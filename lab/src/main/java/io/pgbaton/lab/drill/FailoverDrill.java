@@ -191,7 +191,8 @@ public final class FailoverDrill implements AutoCloseable {
                     writable.size() == 1
                             ? Optional.of(lost(load, writable.getFirst()))
                             : Optional.empty(),
-                    Figures.of(killed, after.map(t -> t.epoch().number()).orElse(epoch + 1), received),
+                    Figures.of(
+                            killed, after.map(t -> t.epoch().number()).orElse(epoch + 1), received),
                     steps(epoch),
                     total,
                     Optional.empty());

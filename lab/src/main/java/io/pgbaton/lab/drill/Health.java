@@ -60,7 +60,8 @@ public final class Health {
     private static boolean real(Lab lab, Topology topology, int standbys) {
         PostgresServer primary = lab.node(topology.primary());
         ClusterInspector inspector = new ClusterInspector(lab.nodes());
-        return inspector.writable().equals(List.of(primary)) && inspector.streamingFrom(primary) == standbys;
+        return inspector.writable().equals(List.of(primary))
+                && inspector.streamingFrom(primary) == standbys;
     }
 
     private static boolean whole(Topology topology, int standbys) {

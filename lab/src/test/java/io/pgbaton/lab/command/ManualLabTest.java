@@ -46,11 +46,16 @@ class ManualLabTest {
                         "chaos", new ChaosCommand());
         Object named = all.get(command.words().getFirst());
 
-        // Then: nothing is thrown. The entry script handles --no-netns, and runs the Kubernetes demo itself.
+        // Then: nothing is thrown. The entry script handles --no-netns, and runs the Kubernetes
+        // demo itself.
         if (named != null && !command.words().equals(List.of("demo", "--kubernetes"))) {
             new CommandLine(named)
                     .setCaseInsensitiveEnumValuesAllowed(true)
-                    .parseArgs(command.words().stream().skip(1).filter(word -> !word.equals("--no-netns")).toArray(String[]::new));
+                    .parseArgs(
+                            command.words().stream()
+                                    .skip(1)
+                                    .filter(word -> !word.equals("--no-netns"))
+                                    .toArray(String[]::new));
         }
     }
 }

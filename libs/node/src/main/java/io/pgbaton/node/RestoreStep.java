@@ -197,7 +197,9 @@ final class RestoreStep {
                         () ->
                                 store.get(Key.roleSecrets(cluster))
                                         .map(Versioned::value)
-                                        .filter(secrets -> secrets.order().equals(restoration.id())),
+                                        .filter(
+                                                secrets ->
+                                                        secrets.order().equals(restoration.id())),
                         Optional::isPresent)
                 .<Map<String, String>>map(RoleSecrets::byRole)
                 .orElse(Map.of());

@@ -71,7 +71,9 @@ public record PoolReachability(
         return reachability == null
                 ? new SwitchoverReport.Check(name, true, "not observed by any vantage recently")
                 : new SwitchoverReport.Check(
-                        name, reachability.reachable(), reachability.remarked(reachability.detail()));
+                        name,
+                        reachability.reachable(),
+                        reachability.remarked(reachability.detail()));
     }
 
     private String remarked(String text) {

@@ -30,7 +30,9 @@ public record RemovalMarker(String node, boolean primary, Promise promise) {
         String[] arguments = setting.split(" ", -1);
         RemovalMarker marker =
                 new RemovalMarker(
-                        arguments[0], arguments.length > 1 && arguments[1].equals("primary"), promised);
+                        arguments[0],
+                        arguments.length > 1 && arguments[1].equals("primary"),
+                        promised);
         return Optional.of(marker).filter(valid -> valid.setting().equals(setting));
     }
 

@@ -53,8 +53,8 @@ public final class EtcdCache implements AutoCloseable {
      * A batch of changes that were detected together. It never has only a part of a transaction.
      *
      * @param revision the etcd revision up to which no change is missing
-     * @param fromScratch whether etcd has lost data; the batch then reports every key that etcd lacks as
-     *     deleted, and repeats every key that it has
+     * @param fromScratch whether etcd has lost data; the batch then reports every key that etcd
+     *     lacks as deleted, and repeats every key that it has
      */
     public record ChangeBatch(long revision, boolean fromScratch, List<KeyChange> changes) {}
 

@@ -99,7 +99,8 @@ final class LoginSlots {
         /** Gives the next login twice the time that this one has taken. */
         void recordEnd(PendingLogin login) {
             Duration doubled = login.duration().multipliedBy(2);
-            lifetime = Collections.max(List.of(MIN_LIFE, Collections.min(List.of(doubled, MAX_LIFE))));
+            lifetime =
+                    Collections.max(List.of(MIN_LIFE, Collections.min(List.of(doubled, MAX_LIFE))));
         }
 
         /** Releases the slot for the next caller. */

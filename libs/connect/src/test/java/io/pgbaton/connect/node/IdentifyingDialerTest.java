@@ -114,7 +114,15 @@ class IdentifyingDialerTest {
                     new FakeSession() {
                         @Override
                         public Rows query(String sql, Duration limit) {
-                            return new Rows(List.of("started", "socket", "start_token", "system", "timeline", "waits", "promised"),
+                            return new Rows(
+                                    List.of(
+                                            "started",
+                                            "socket",
+                                            "start_token",
+                                            "system",
+                                            "timeline",
+                                            "waits",
+                                            "promised"),
                                     List.of(
                                             Arrays.<@Nullable String>asList(
                                                     started,

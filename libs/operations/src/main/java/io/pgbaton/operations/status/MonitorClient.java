@@ -114,7 +114,8 @@ public final class MonitorClient implements AutoCloseable {
      * Asynchronously requests a monitor's observations of the clusters that have changed, to be
      * sent as soon as its count of changes exceeds {@code changeCount}. An older monitor sends all.
      */
-    public CompletableFuture<Answer> fetchAfter(String address, long changeCount, Duration timeout) {
+    public CompletableFuture<Answer> fetchAfter(
+            String address, long changeCount, Duration timeout) {
         return get(address, timeout, "after=" + changeCount, "changed=true");
     }
 
