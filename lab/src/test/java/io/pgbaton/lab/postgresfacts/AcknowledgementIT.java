@@ -1,7 +1,6 @@
 package io.pgbaton.lab.postgresfacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.StandbyNames;
@@ -25,7 +24,7 @@ class AcknowledgementIT {
     /**
      * T1: if synchronous_standby_names was empty and is set while the checkpointer is suspended, an
      * INSERT after promotion returns without any standby. Only the checkpointer sets the flag that
-     * makes backends wait.
+     * makes backends wait. From version 19 on, the promotion may wait for the checkpointer instead.
      */
     @Test
     void T1_shouldReturnWithoutAnyStandbyWhenNamesWereEmptyAndTheCheckpointerHasNotSeenThemSet() {
@@ -35,9 +34,10 @@ class AcknowledgementIT {
         candidate.checkpoint();
         try (StoppedProcess checkpointer = candidate.stop("checkpointer")) {
             candidate.setAndLoad(FactsLab.NAMES, ABSENT);
-            assumeThat(candidate.promoteDespiteSuspendedProcess())
-                    .as("the promotion does not wait for the checkpointer")
-                    .isTrue();
+            if (!candidate.promoteDespiteSuspendedProcess()) {
+                assertThat(candidate.majorVersion()).isGreaterThanOrEqualTo(19);
+                return;
+            }
 
             // When
             Commit commit = candidate.commit();

@@ -160,6 +160,10 @@ record FactsNode(Lab lab, String name) {
         return ask("select status from pg_stat_wal_receiver");
     }
 
+    int majorVersion() {
+        return Integer.parseInt(String.valueOf(ask("show server_version_num"))) / 10_000;
+    }
+
     boolean inRecovery() {
         return isTrue("select pg_is_in_recovery()");
     }

@@ -235,9 +235,7 @@ class RevocationIT {
     }
 
     private static @Nullable String statusWhileConnecting(FactsNode standby) {
-        return standby.isTrue("select current_setting('server_version_num')::int >= 190000")
-                ? "connecting"
-                : null;
+        return standby.majorVersion() >= 19 ? "connecting" : null;
     }
 
     private static void awaitPaused(FactsNode standby) {
