@@ -64,7 +64,9 @@ argument_specs:
         type: bool
         default: true
       pgbaton_etcd_hosts:
-        description: The hosts that run an etcd member, by default the first three of the site. A lost host can be replaced by a new one with the same inventory name.
+        description: >-
+          The hosts that run an etcd member, by default the first three of the site. A lost host can be replaced by a new one with the same
+          inventory name.
         type: list
         elements: str
       pgbaton_kafka_hosts:
