@@ -34,6 +34,11 @@
       <artifactId>kafka-clients</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.graalvm.sdk</groupId>
+      <artifactId>nativeimage</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.pgbaton</groupId>
       <artifactId>pgbaton-cluster</artifactId>
       <type>test-jar</type>

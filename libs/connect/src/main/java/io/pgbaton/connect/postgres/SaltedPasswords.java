@@ -30,7 +30,8 @@ import javax.crypto.spec.SecretKeySpec;
  * <p>The PostgreSQL client asks the JDK for {@code PBKDF2WithHmacSHA256}. This provider takes
  * precedence over the JDK's own, and delegates to it on a cache miss. Only derived keys are stored,
  * and the processes that use them hold the passwords anyway. If a JDK rejects the provider
- * (Oracle's requires a signed one), logins work without the cache.
+ * (Oracle's requires a signed one), logins work without the cache. A native executable uses the
+ * cache through {@link NativeSaltedPasswords}.
  */
 public final class SaltedPasswords extends Provider {
     private static final long serialVersionUID = 1L;
@@ -38,27 +39,29 @@ public final class SaltedPasswords extends Provider {
     private static final String NAME = "pgbaton-salted-passwords";
     private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
 
-    private SaltedPasswords(Derivation derivation) {
+    /** The cache of this process. Like a security provider, it has no owner. */
+    static final Derivation CACHE = new Derivation();
+
+    private SaltedPasswords(SecretKeyFactory real) {
         super(NAME, "1", "caches the derived keys of SCRAM logins");
         putService(
                 new Service(
                         this,
                         "SecretKeyFactory",
                         ALGORITHM,
-                        Remembering.class.getName(),
+                        CachingFactory.class.getName(),
                         null,
                         null) {
                     @Override
                     public Object newInstance(Object parameter) {
-                        return new Remembering(derivation);
+                        return new CachingFactory(real);
                     }
                 });
     }
 
     /**
-     * Installs the cache in this process. Further calls have no effect. Does nothing in a native
-     * executable, which rejects a provider that was unknown at build time and would then have no
-     * provider at all.
+     * Installs the cache in this process. Further calls have no effect. A native executable needs
+     * no provider. It would reject one that was unknown at build time, and then have none at all.
      */
     public static synchronized void installCache() {
         if (System.getProperty("org.graalvm.nativeimage.imagecode") != null
@@ -66,8 +69,8 @@ public final class SaltedPasswords extends Provider {
             return;
         }
         try {
-            SecretKeyFactory real = SecretKeyFactory.getInstance(ALGORITHM);
-            Security.insertProviderAt(new SaltedPasswords(new Derivation(real)), 1);
+            Security.insertProviderAt(
+                    new SaltedPasswords(SecretKeyFactory.getInstance(ALGORITHM)), 1);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this JVM does not support " + ALGORITHM, e);
         }
@@ -77,7 +80,6 @@ public final class SaltedPasswords extends Provider {
     static final class Derivation {
         private static final int CAPACITY = 256;
 
-        private final SecretKeyFactory real;
         private final Map<ByteBuffer, SecretKey> known =
                 new LinkedHashMap<>(16, 0.75f, true) {
                     private static final long serialVersionUID = 1L;
@@ -89,12 +91,9 @@ public final class SaltedPasswords extends Provider {
                 };
         private long derived;
 
-        Derivation(SecretKeyFactory real) {
-            this.real = real;
-        }
-
-        SecretKey of(PBEKeySpec spec) throws InvalidKeySpecException {
-            ByteBuffer name = cacheKey(spec);
+        /** Returns the cached key, or else the one that the factory derives. */
+        SecretKey of(SecretKeyFactory real, PBEKeySpec spec) throws InvalidKeySpecException {
+            ByteBuffer name = cacheKey(real.getAlgorithm(), spec);
             synchronized (known) {
                 SecretKey found = known.get(name);
                 if (found != null) {
@@ -102,7 +101,8 @@ public final class SaltedPasswords extends Provider {
                 }
             }
             // Derive outside the lock; two concurrent callers just compute the same key.
-            SecretKey fresh = new SecretKeySpec(real.generateSecret(spec).getEncoded(), ALGORITHM);
+            SecretKey fresh =
+                    new SecretKeySpec(real.generateSecret(spec).getEncoded(), real.getAlgorithm());
             synchronized (known) {
                 known.put(name, fresh);
                 derived++;
@@ -118,7 +118,8 @@ public final class SaltedPasswords extends Provider {
         }
 
         /** Returns the cache key, which is a digest of all inputs of the derivation. */
-        private static ByteBuffer cacheKey(PBEKeySpec spec) throws InvalidKeySpecException {
+        private static ByteBuffer cacheKey(String algorithm, PBEKeySpec spec)
+                throws InvalidKeySpecException {
             byte[] salt = spec.getSalt();
             if (salt == null) {
                 throw new InvalidKeySpecException("the key specification has no salt");
@@ -126,6 +127,7 @@ public final class SaltedPasswords extends Provider {
             char[] password = spec.getPassword();
             try {
                 MessageDigest digest = MessageDigest.getInstance("SHA-256");
+                digest.update((algorithm + "\0").getBytes(StandardCharsets.UTF_8));
                 digest.update(
                         ByteBuffer.allocate(12)
                                 .putInt(spec.getIterationCount())
@@ -144,17 +146,17 @@ public final class SaltedPasswords extends Provider {
     }
 
     /** The {@code SecretKeyFactory} implementation that serves keys from the cache. */
-    private static final class Remembering extends SecretKeyFactorySpi {
-        private final Derivation derivation;
+    private static final class CachingFactory extends SecretKeyFactorySpi {
+        private final SecretKeyFactory real;
 
-        Remembering(Derivation derivation) {
-            this.derivation = derivation;
+        CachingFactory(SecretKeyFactory real) {
+            this.real = real;
         }
 
         @Override
         protected SecretKey engineGenerateSecret(KeySpec spec) throws InvalidKeySpecException {
             if (spec instanceof PBEKeySpec pbe) {
-                return derivation.of(pbe);
+                return CACHE.of(real, pbe);
             }
             throw new InvalidKeySpecException("only PBEKeySpec is supported");
         }
@@ -162,12 +164,12 @@ public final class SaltedPasswords extends Provider {
         @Override
         protected KeySpec engineGetKeySpec(SecretKey key, Class<?> keySpec)
                 throws InvalidKeySpecException {
-            return derivation.real.getKeySpec(key, keySpec);
+            return real.getKeySpec(key, keySpec);
         }
 
         @Override
         protected SecretKey engineTranslateKey(SecretKey key) throws InvalidKeyException {
-            return derivation.real.translateKey(key);
+            return real.translateKey(key);
         }
     }
 }
