@@ -13,7 +13,8 @@ release:
     - mkdir -p target
     - docker run --rm eclipse-temurin:25-jdk tar --create --directory /opt/java openjdk | tar --extract --directory target
     - sudo --set-home env "PGBATON_JDK=$PWD/target/openjdk" ./pgbaton dist --tag "$CI_COMMIT_TAG"
-    # The lab runs the native executables, since they are newer than the jars.
+    - sudo --set-home env "JAVA_HOME=$PWD/target/openjdk" ./pgbaton test native
+    # The core tests take no backups. The demo also runs the native executables, since they are newer than the jars.
     - sudo --set-home ./pgbaton demo --backup
     - cd target/dist
     - sha256sum --check --strict SHA256SUMS

@@ -28,7 +28,8 @@ jobs:
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: "25" }
       - run: sudo --set-home env "PGBATON_JDK=$JAVA_HOME" ./pgbaton dist --tag "$GITHUB_REF_NAME"
-      # The lab runs the native executables, since they are newer than the jars.
+      - run: sudo --set-home env "JAVA_HOME=$JAVA_HOME" ./pgbaton test native
+      # The core tests take no backups. The demo also runs the native executables, since they are newer than the jars.
       - run: sudo --set-home ./pgbaton demo --backup
       - name: Start all six services from the images that will be published
         run: |

@@ -14,7 +14,7 @@ parse_arguments() {
     local limit=${PGBATON_TEST_MINUTES:+${PGBATON_TEST_MINUTES}m} option value
     selection=core operands=() options=() results=$cache/test-results
     if [[ ${1--} != -* ]]; then selection=$1 && shift; fi
-    [[ $selection =~ ^(core|standard|all|changed|kubernetes|only)$ ]] || refuse "there is no suite '$selection'."
+    [[ $selection =~ ^(core|standard|all|changed|kubernetes|native|only)$ ]] || refuse "there is no suite '$selection'."
     while (($#)); do
         option=$1 value=''
         shift
@@ -77,6 +77,20 @@ list_changed_files() {
     wait $!
 }
 
+# Sets $executables to the native executables of the services, and keeps their results apart from those of the JVMs.
+find_executables() {
+    local service file
+    # shellcheck source=../../release/built.sh
+    . "$here/release/built.sh"
+    for service in "${services[@]}"; do
+        file=$here/$service/target/pgbaton-$service-$(project_version)-runner
+        [[ -x $file ]] || refuse "$service has no native executable: $file is missing." "Build it: ./pgbaton dist"
+        [[ -z $(newer_sources "$file") ]] || refuse "the sources have changed since $file was built." "Build it again: ./pgbaton dist"
+        executables+=("$file")
+    done
+    results=$results/native-$(cat -- "${executables[@]}" | sha256sum | cut -c1-12)
+}
+
 # Installs what the core suite needs. test-install.sh adds the rest, if the selected tests need it.
 install_core() {
     if [[ $mode == toolbox ]]; then
@@ -106,6 +120,8 @@ server_versions() {
 
 parse_arguments "$@"
 resolve_operands
+executables=()
+[[ $selection != native ]] || find_executables
 if [[ " ${options[*]} " =~ \ --(list|report)\  ]]; then
     mode=none
 elif [[ $selection != core ]] || can_isolate; then
@@ -121,6 +137,8 @@ export PGBATON_TEST_MODE=$mode PGBATON_TEST_BEGUN=$EPOCHSECONDS
 ensure_jdk
 export JAVA_HOME=$jdk
 in_parallel install_core ensure_checked
+# The build may have rewritten the jars, and the lab runs only executables that are newer.
+((${#executables[@]} == 0)) || touch -- "${executables[@]}"
 servers=$(server_versions)
 [[ ! -d $cache/test-results ]] || find "$cache/test-results" -mindepth 1 -maxdepth 1 -mtime +30 -exec rm -rf -- {} +
 cd -- "$here"

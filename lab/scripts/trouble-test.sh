@@ -77,6 +77,7 @@ for version in 17 25; do
     echo "JAVA_VERSION=\"$version.0.1\"" >"$work/jdk$version/release"
     printf '#!/bin/sh\necho "java %s $*"\nexit 3\n' $version | tee "$work/jdk$version/bin/java" >"$work/jdk$version/bin/javac"
 done
+expect "test native without the executables" "health-monitor has no native executable|pgbaton dist" "$clone/pgbaton" test native
 # Hide this machine's JDKs from the copy, and the means to install one.
 sed -i "s,/usr/lib/jvm/\*,,; s,command -v \(javac\|micromamba\|apt-get\),false,; s,^root_demo_home=.*,root_demo_home=/nowhere," "$clone"/lab/scripts/{common,jdk,unpack}.sh
 chmod -R a+rX "$work"

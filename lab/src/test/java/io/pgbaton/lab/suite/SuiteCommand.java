@@ -35,6 +35,7 @@ public final class SuiteCommand implements Callable<Integer> {
         ALL,
         CHANGED,
         KUBERNETES,
+        NATIVE,
         ONLY
     }
 
@@ -136,6 +137,11 @@ public final class SuiteCommand implements Callable<Integer> {
                             unit ->
                                     unit.environment().onKubernetes()
                                             && unit.environment() != Environment.CHART_UPGRADE);
+            case NATIVE ->
+                    catalog.matching(
+                            unit ->
+                                    unit.tier() == Tier.CORE
+                                            && unit.environment() == Environment.LAB);
             case ONLY -> catalog.named(operands);
             case CHANGED -> changed(catalog);
         };
