@@ -70,7 +70,7 @@ public final class RestoreComparison {
                         "pgbench to write its WAL",
                         TIMEOUT,
                         Duration.ofSeconds(1),
-                        () -> select(primary, reached).equals("t"));
+                        () -> holds(primary, reached));
                 primary.asSuperuser("checkpoint");
             }
         }
@@ -85,7 +85,7 @@ public final class RestoreComparison {
                 "the last commit to be archived",
                 TIMEOUT,
                 Duration.ofSeconds(1),
-                () -> select(primary, archived).equals("t"));
+                () -> holds(primary, archived));
         RestoreComparison comparison = new RestoreComparison(lab, expected);
         lab.hosts().forEach(lab::kill);
         return comparison;
@@ -176,6 +176,10 @@ public final class RestoreComparison {
                                         "--timeout=" + TIMEOUT.toSeconds()),
                                 Stream.of(arguments))
                         .toList());
+    }
+
+    private static boolean holds(PostgresServer node, String query) {
+        return Boolean.parseBoolean(select(node, "select (" + query + ")::text"));
     }
 
     private static String select(PostgresServer node, String query) {

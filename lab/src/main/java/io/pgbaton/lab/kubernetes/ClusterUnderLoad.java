@@ -100,11 +100,11 @@ record ClusterUnderLoad(Installation installation) {
 
     /** Waits until each standby connects to the primary by address, and so needs no DNS. */
     void awaitStandbyAddresses() {
-        String sql = "select conninfo like '%hostaddr=%' from pg_stat_wal_receiver";
+        String sql = "select pid from pg_stat_wal_receiver where conninfo like '%hostaddr=%'";
         for (Pod standby : kubectl().pods("pgbaton.io/role=standby")) {
             Kubectl.await(
                     "hostaddr in the primary_conninfo of " + standby.name(),
-                    () -> query(standby.name(), sql).equals(List.of("t")));
+                    () -> !query(standby.name(), sql).isEmpty());
         }
     }
 
