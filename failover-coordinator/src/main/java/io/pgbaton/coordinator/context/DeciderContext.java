@@ -58,37 +58,6 @@ public record DeciderContext(
         RoutineLogins routineLogins,
         PermittedPrograms programs) {
 
-    /** Creates a context without a cache that may run any program, for nodes that are not pods. */
-    public DeciderContext(
-            String cluster,
-            Store store,
-            Supplier<Optional<ClusterView>> views,
-            EvidenceFeed evidence,
-            PoolFeed pools,
-            FleetBudget fleet,
-            NodeDialer dialer,
-            Timing timing,
-            EventSink events,
-            Clock clock,
-            Consumer<String> moveEtcdLeader) {
-        this(
-                cluster,
-                store,
-                () -> store,
-                views,
-                evidence,
-                pools,
-                fleet,
-                dialer,
-                timing,
-                events,
-                clock,
-                moveEtcdLeader,
-                null,
-                new RoutineLogins(System::nanoTime),
-                PermittedPrograms.ALL);
-    }
-
     /** Returns this context with another dialer. */
     public DeciderContext withDialer(NodeDialer other) {
         return new DeciderContext(

@@ -104,7 +104,7 @@ public final class IdentityWatch implements AutoCloseable {
     public RouteWatch routes(long token, LongSupplier nanoTime) {
         return new RouteWatch(
                 records,
-                LoginLimit.shared().limiting(dialer()),
+                decider.routineLogins().limiting(dialer()),
                 decider.routineLogins(),
                 token,
                 nanoTime);

@@ -46,7 +46,7 @@ public final class ClusterMaintenance implements AutoCloseable {
         this.limitRestarts =
                 new LimitRestarts(context, System::nanoTime, Thread::startVirtualThread);
         RecoveryContext routine =
-                context.withDialer(LoginLimit.shared().limiting(decider.dialer()));
+                context.withDialer(decider.routineLogins().limiting(decider.dialer()));
         this.parameters = new ParameterMaintenance(routine, journalStore, tasks, decider.views());
         this.localTopologies = new LocalTopologies(decider, routine, tasks);
     }

@@ -76,6 +76,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final ReplicationLoginChange logins = new ReplicationLoginChange();
     private final ReceiverTimeouts receiverTimeouts = new ReceiverTimeouts(System::nanoTime);
     private final NodeDialer dialer;
+    private final NodeDialer routineDialer;
     private final RemovedNodeSlots removedSlots = new RemovedNodeSlots();
     private final QuorumRuleMaintenance rule;
     private final FailoverSlotMaintenance failoverSlots;
@@ -100,6 +101,7 @@ public final class StreamingMaintenance implements AutoCloseable {
             DeciderContext decider, RecoveryContext context, ReadinessWatch readiness) {
         this.context = context;
         this.dialer = decider.dialer();
+        this.routineDialer = decider.routineLogins().limiting(dialer);
         this.moveEtcdLeader = decider.moveEtcdLeader();
         this.rejoinedNodes = new RejoinedNodes(decider.store(), context);
         this.held = new HeldStandbys(context);
@@ -235,7 +237,7 @@ public final class StreamingMaintenance implements AutoCloseable {
                         MAX_TIMEOUT_CHECK_INTERVAL,
                         () ->
                                 receiverTimeouts.apply(
-                                        context.withDialer(LoginLimit.shared().limiting(dialer))
+                                        context.withDialer(routineDialer)
                                                 .access(promise),
                                         name,
                                         lagging));

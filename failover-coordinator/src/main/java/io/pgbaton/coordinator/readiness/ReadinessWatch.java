@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.readiness;
 
+import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
@@ -138,8 +139,8 @@ public final class ReadinessWatch {
     }
 
     /** Creates a watch for a standby site, which does not check the logins through the pools. */
-    public ReadinessWatch(RecoveryContext context, LongSupplier nanoTime) {
-        this(context, nanoTime, List::of, () -> false);
+    public ReadinessWatch(RecoveryContext context, LongSupplier nanoTime, RoutineLogins logins) {
+        this(context, nanoTime, logins, List::of, () -> false);
     }
 
     /**
@@ -150,6 +151,7 @@ public final class ReadinessWatch {
         this(
                 context,
                 nanoTime,
+                decider.routineLogins(),
                 decider.pools()::fresh,
                 () -> decider.routineLogins().areSuspended() && !isFiring(decider));
     }
@@ -157,10 +159,11 @@ public final class ReadinessWatch {
     private ReadinessWatch(
             RecoveryContext context,
             LongSupplier nanoTime,
+            RoutineLogins logins,
             Supplier<List<PoolObserved>> pools,
             BooleanSupplier mayWait) {
         this.mayWait = mayWait;
-        NodeDialer limited = LoginLimit.shared().limiting(context.dialer());
+        NodeDialer limited = logins.limiting(context.dialer());
         // An operator's request does not queue behind the routine checks of other clusters.
         this.dialer =
                 (address, login, timeout) ->

@@ -42,45 +42,6 @@ public record RecoveryContext(
         ReplicationRoutes routes,
         PermittedPrograms programs) {
 
-    /** Creates a context in which standbys resolve host names themselves. */
-    public RecoveryContext(
-            ClusterSpec spec,
-            NodeDialer dialer,
-            StepGuard guard,
-            Timing timing,
-            EventSink events,
-            Clock clock,
-            NodeRestart restart) {
-        this(
-                spec,
-                dialer,
-                guard,
-                timing,
-                events,
-                clock,
-                restart,
-                ReplicationRoutes.NONE,
-                PermittedPrograms.ALL);
-    }
-
-    /** Creates a context that restarts nodes with the cluster file's {@code restart.command}. */
-    public RecoveryContext(
-            ClusterSpec spec,
-            NodeDialer dialer,
-            StepGuard guard,
-            Timing timing,
-            EventSink events,
-            Clock clock) {
-        this(
-                spec,
-                dialer,
-                guard,
-                timing,
-                events,
-                clock,
-                new CommandRestart(spec.restart(), NodeActivity.UNOBSERVED, PermittedPrograms.ALL));
-    }
-
     /** Returns a context for other nodes, which no health-monitor observes yet. */
     public RecoveryContext forOtherNodes(ClusterSpec other) {
         NodeRestart command =

@@ -77,7 +77,7 @@ public final class SiteEngine implements Engine {
                         new BackgroundTasks());
         ReadinessWatch readiness =
                 new ReadinessWatch(
-                        context.withDialer(decider.dialer()), AlertClock.of(System::nanoTime));
+                        context.withDialer(decider.dialer()), AlertClock.of(System::nanoTime), decider.routineLogins());
         this.homes = homes;
         this.activeSite = homes.get();
         this.refusals = new Refusals(context, journalStore);

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -118,7 +119,7 @@ class MisroutedPoolAlertTest {
         DeciderFixture without = new DeciderFixture("");
         RecoveryContext alerting = fixture.alerting();
         RecoveryContext changed =
-                new RecoveryContext(
+                TestContexts.recovery(
                         without.context.spec(),
                         alerting.dialer(),
                         alerting.guard(),

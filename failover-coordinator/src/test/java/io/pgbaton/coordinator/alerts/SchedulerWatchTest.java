@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -112,7 +113,7 @@ class SchedulerWatchTest {
     }
 
     private static RecoveryContext withoutBackups(RecoveryContext with) {
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 ClusterFiles.orders("pg%d", "10.0.0.%d", ""),
                 with.dialer(),
                 with.guard(),

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.decider;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.QuorumRule;
@@ -62,7 +63,7 @@ public final class DeciderFixture {
                 new JournalStore(
                         store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
         context =
-                new RecoveryContext(
+                TestContexts.recovery(
                         ClusterFiles.orders("pg%d", "10.0.0.%d", more),
                         (address, login, timeout) -> {
                             throw new NodeException(NodeException.Kind.REFUSED, null, "refused");
@@ -103,7 +104,7 @@ public final class DeciderFixture {
      */
     public RecoveryContext alerting() {
         AlertBoard alerts = new AlertBoard(store, "orders", null, reported::add);
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 context.spec(),
                 context.dialer(),
                 context.guard(),
@@ -115,7 +116,7 @@ public final class DeciderFixture {
     /** Returns the context of a Patroni cluster, with alerts as in {@link #alerting}. */
     public RecoveryContext patroni() {
         RecoveryContext alerting = alerting();
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 ClusterFiles.patroni(""),
                 alerting.dialer(),
                 alerting.guard(),
@@ -132,7 +133,7 @@ public final class DeciderFixture {
 
     /** Returns the dependencies of a decider that uses this fixture. */
     public DeciderContext decider(FleetBudget fleet) {
-        return new DeciderContext(
+        return TestContexts.decider(
                 "orders",
                 store,
                 Optional::empty,

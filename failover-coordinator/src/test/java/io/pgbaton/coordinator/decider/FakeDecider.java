@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.decider;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -57,7 +58,7 @@ public final class FakeDecider {
                 new JournalStore(
                         store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
         context =
-                new RecoveryContext(
+                TestContexts.recovery(
                         ClusterFiles.orders("pg%d", "10.0.0.%d", ""),
                         dialer,
                         step -> {},

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.decider;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -329,7 +330,7 @@ class StreamingEngineTest {
         FleetBudget fleet =
                 new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 1, () -> store.get(Key.fleet()));
         DeciderContext decider =
-                new DeciderContext(
+                TestContexts.decider(
                         "orders",
                         store,
                         Optional::empty,
@@ -346,7 +347,7 @@ class StreamingEngineTest {
     }
 
     private static RecoveryContext ofFour(RecoveryContext three) {
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 ClusterFiles.orders(4, "r%d", "r%d.invalid", ""),
                 three.dialer(),
                 three.guard(),

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.decider;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -168,7 +169,7 @@ class TermTest {
     }
 
     private DeciderContext context() {
-        return new DeciderContext(
+        return TestContexts.decider(
                 "orders",
                 store,
                 () -> Optional.of(view),

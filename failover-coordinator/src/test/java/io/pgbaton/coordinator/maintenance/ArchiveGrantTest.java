@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
@@ -92,7 +93,7 @@ class ArchiveGrantTest {
     }
 
     private RecoveryContext context() {
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 fixture.context.spec(),
                 (address, login, timeout) -> new Primary(),
                 fixture.context.guard(),

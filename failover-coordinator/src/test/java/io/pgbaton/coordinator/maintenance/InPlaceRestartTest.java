@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -175,7 +176,7 @@ class InPlaceRestartTest {
                 };
         restarts =
                 new RollingRestarts(
-                        new RecoveryContext(
+                        TestContexts.recovery(
                                 base.spec(),
                                 base.dialer(),
                                 base.guard(),

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -134,7 +135,7 @@ class LimitRestartsTest {
                         return Optional.empty();
                     }
                 };
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 usual.spec(),
                 usual.dialer(),
                 usual.guard(),

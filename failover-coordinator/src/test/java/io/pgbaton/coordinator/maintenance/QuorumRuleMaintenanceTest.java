@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
@@ -184,7 +185,7 @@ class QuorumRuleMaintenanceTest {
                         FILE.rejoin(),
                         FILE.pools());
         return new QuorumRuleMaintenance(
-                new RecoveryContext(
+                TestContexts.recovery(
                         spec,
                         (address, login, timeout) -> {
                             throw new NodeException(NodeException.Kind.REFUSED, null, "refused");

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static io.pgbaton.coordinator.decider.DeciderFixture.seen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -325,7 +326,7 @@ class RejoinRestartsTest {
         AlertBoard alerts = new AlertBoard(new MemoryStore(), "orders", null, reported::add);
         Clock clock = Clock.systemUTC();
         return new RejoinRestarts(
-                new RecoveryContext(
+                TestContexts.recovery(
                         ClusterFiles.orders("pg%d", "10.0.0.%d", "  " + more + "\n"),
                         (address, login, timeout) -> {
                             throw new NodeException(NodeException.Kind.REFUSED, null, "refused");

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -155,7 +156,7 @@ class RejoinedNodesTest {
     }
 
     private RecoveryContext context() {
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 ClusterFiles.orders("pg%d", "10.0.0.%d", ""),
                 (address, login, timeout) -> {
                     throw new NodeException(NodeException.Kind.REFUSED, null, "refused");

@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.coordinator.context.TestContexts;
+import io.pgbaton.coordinator.context.RoutineLogins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +30,7 @@ class StrayPrimaryTest {
                 fixture.decider(
                         new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 1, Optional::empty));
         RecoveryContext context = fixture.alerting();
-        ReadinessWatch readiness = new ReadinessWatch(context, System::nanoTime);
+        ReadinessWatch readiness = new ReadinessWatch(context, System::nanoTime, new RoutineLogins(() -> 0));
 
         // When
         try (StreamingMaintenance maintenance =
@@ -60,7 +62,7 @@ class StrayPrimaryTest {
         nodes.add("pg2").standby = true;
         RecoveryContext alerting = fixture.alerting();
         RecoveryContext context =
-                new RecoveryContext(
+                TestContexts.recovery(
                         alerting.spec(),
                         nodes,
                         alerting.guard(),
@@ -74,7 +76,7 @@ class StrayPrimaryTest {
         // When
         try (StreamingMaintenance maintenance =
                 new StreamingMaintenance(
-                        decider, context, new ReadinessWatch(context, System::nanoTime))) {
+                        decider, context, new ReadinessWatch(context, System::nanoTime, new RoutineLogins(() -> 0)))) {
             maintenance.fence(new Promise(new Epoch(4), fixture.journalStore.token()), "pg2");
         }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.model;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Promise;
@@ -282,7 +283,7 @@ record Task(
                         ONE_LOOK,
                         FOR_EVER,
                         patient ? FOR_EVER : Duration.ZERO);
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 cluster.spec,
                 cluster.setup.copies()
                         ? new IdentifyingDialer(run.dialer(), () -> Copy.known(cluster))

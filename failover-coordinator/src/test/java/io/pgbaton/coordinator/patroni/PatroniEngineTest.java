@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.patroni;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -131,7 +132,7 @@ class PatroniEngineTest {
     private PatroniEngine engine() {
         RecoveryContext context = fixture.patroni();
         DeciderContext decider =
-                new DeciderContext(
+                TestContexts.decider(
                         "orders",
                         fixture.store,
                         Optional::empty,

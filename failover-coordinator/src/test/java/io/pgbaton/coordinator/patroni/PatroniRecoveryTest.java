@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.patroni;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -113,7 +114,7 @@ class PatroniRecoveryTest {
                                 new RawValue(value)));
         NodeDialer dialer = (address, login, timeout) -> new Writing();
         RecoveryContext context =
-                new RecoveryContext(
+                TestContexts.recovery(
                         ClusterFiles.orders("pg%d", "10.0.0.%d", ""),
                         dialer,
                         step -> {},

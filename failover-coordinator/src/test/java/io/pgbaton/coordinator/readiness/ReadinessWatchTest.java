@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.readiness;
 
+import io.pgbaton.coordinator.context.TestContexts;
+import io.pgbaton.coordinator.context.RoutineLogins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,7 +27,7 @@ class ReadinessWatchTest {
     private final DeciderFixture fixture = new DeciderFixture("");
     private NodeException.Kind failure = NodeException.Kind.REJECTED;
     private long nanos;
-    private final ReadinessWatch watch = new ReadinessWatch(context(), () -> nanos);
+    private final ReadinessWatch watch = new ReadinessWatch(context(), () -> nanos, new RoutineLogins(() -> 0));
 
     @Test
     void shouldNotForecastThatANodeIsReadyBeforeTheFirstCheck() {
@@ -137,7 +139,7 @@ class ReadinessWatchTest {
 
     private RecoveryContext context() {
         RecoveryContext alerting = fixture.alerting();
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 alerting.spec(),
                 (address, login, timeout) -> {
                     throw new NodeException(failure, null, address + " does not work");

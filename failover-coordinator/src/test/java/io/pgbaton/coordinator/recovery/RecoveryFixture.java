@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.recovery;
 
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -84,7 +85,7 @@ public final class RecoveryFixture {
 
     /** Returns a recovery context that uses this dialer and this lease check. */
     RecoveryContext context(NodeDialer dialer, StepGuard guard) {
-        return new RecoveryContext(
+        return TestContexts.recovery(
                 spec, dialer, guard, timing, reported::add, Clock.fixed(NOW, ZoneOffset.UTC));
     }
 }

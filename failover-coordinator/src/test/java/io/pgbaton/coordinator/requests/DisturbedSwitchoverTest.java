@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.requests;
 
+import io.pgbaton.coordinator.context.RoutineLogins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Hold;
@@ -31,7 +32,7 @@ class DisturbedSwitchoverTest {
                     (address, login, timeout) -> {
                         throw new NodeException(NodeException.Kind.SILENT, null, "no answer");
                     });
-    private final ReadinessWatch readiness = new ReadinessWatch(context, () -> 0);
+    private final ReadinessWatch readiness = new ReadinessWatch(context, () -> 0, new RoutineLogins(() -> 0));
     private long nanos;
     private final Switchovers switchovers =
             new Switchovers(

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.requests;
 
+import io.pgbaton.coordinator.context.RoutineLogins;
 import static io.pgbaton.coordinator.decider.WritelessPrimary.FULL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,7 +63,7 @@ class PolicyServedTest {
                         fixture.context,
                         fixture.journalStore,
                         new PoolPauses(fixture.store, "orders"),
-                        new ReadinessWatch(fixture.context, () -> 0),
+                        new ReadinessWatch(fixture.context, () -> 0, new RoutineLogins(() -> 0)),
                         () -> 0)
                 .handleRequest(pg1.topology, WritelessPrimary.judged(verdict), fixture.evidence());
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.requests;
 
+import io.pgbaton.coordinator.context.RoutineLogins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -44,7 +45,7 @@ class SwitchoverPreparationTest {
     private final CompletableFuture<Boolean> checkpointDone = new CompletableFuture<>();
     private final RecoveryContext context =
             fixture.context.withDialer((address, login, timeout) -> new Node(address.host()));
-    private final ReadinessWatch readiness = new ReadinessWatch(fixture.context, () -> 0);
+    private final ReadinessWatch readiness = new ReadinessWatch(fixture.context, () -> 0, new RoutineLogins(() -> 0));
     private long nanos;
     private final Switchovers switchovers =
             new Switchovers(

@@ -19,8 +19,6 @@ public final class LoginLimit {
     /** Lower than the total, so that one host that does not respond cannot block all checks. */
     private static final int PER_HOST = 2;
 
-    private static final LoginLimit SHARED = new LoginLimit(Duration.ofSeconds(10));
-
     private final Duration maxWait;
     private final Semaphore all = new Semaphore(MAX_TOTAL, true);
     private final Map<String, Semaphore> byHost = new ConcurrentHashMap<>();
@@ -28,13 +26,8 @@ public final class LoginLimit {
     /**
      * @param timeout how long a login waits for its turn, in addition to its own timeout
      */
-    LoginLimit(Duration timeout) {
+    public LoginLimit(Duration timeout) {
         this.maxWait = timeout;
-    }
-
-    /** Returns the limit of this process. */
-    public static LoginLimit shared() {
-        return SHARED;
     }
 
     /** Returns a dialer whose logins wait for their turn. Open sessions and pings do not count. */
