@@ -59,7 +59,7 @@ final class PeriodicTask implements AutoCloseable {
         while (open) {
             advance.run();
             woken = false;
-            long due = once();
+            long due = runOnce();
             long left = due - clock.nanos();
             while (open && !woken && left > 0) {
                 LockSupport.parkNanos(left);
@@ -69,7 +69,7 @@ final class PeriodicTask implements AutoCloseable {
         step.end();
     }
 
-    private long once() {
+    private long runOnce() {
         try {
             return step.run();
         } catch (RuntimeException e) {

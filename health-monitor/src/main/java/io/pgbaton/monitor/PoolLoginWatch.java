@@ -88,7 +88,7 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
                             failure,
                             context.clock().now(),
                             context.clock().nanos());
-            tell(before, logins);
+            logChange(before, logins);
         }
     }
 
@@ -112,7 +112,7 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
         }
     }
 
-    private void tell(PoolLogins before, PoolLogins after) {
+    private void logChange(PoolLogins before, PoolLogins after) {
         OutcomeRun run = after.run();
         if (run != null && run.count() == 1 && (before.worked() || after.detail() != null)) {
             LOG.infof(

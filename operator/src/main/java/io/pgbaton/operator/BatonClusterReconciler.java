@@ -46,7 +46,7 @@ public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner
     @Override
     public UpdateControl<BatonCluster> reconcile(
             BatonCluster resource, Context<BatonCluster> context) {
-        ControlPlane plane = service.plane();
+        ControlPlane plane = service.controlPlane();
         Instant now = plane.clock().instant();
         ManagedCluster cluster =
                 byUid.computeIfAbsent(
@@ -110,7 +110,7 @@ public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner
     public DeleteControl cleanup(BatonCluster resource, Context<BatonCluster> context) {
         byUid.remove(resource.getMetadata().getUid());
         try {
-            if (new Teardown(service.plane(), resource).advance()) {
+            if (new Teardown(service.controlPlane(), resource).advance()) {
                 return DeleteControl.defaultDelete();
             }
             return DeleteControl.noFinalizerRemoval().rescheduleAfter(Duration.ofSeconds(1));

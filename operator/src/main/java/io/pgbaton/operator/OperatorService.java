@@ -100,7 +100,7 @@ public class OperatorService {
     }
 
     /** Returns the control plane, which exists before the controller starts. */
-    ControlPlane plane() {
+    ControlPlane controlPlane() {
         return Objects.requireNonNull(plane);
     }
 
@@ -154,7 +154,7 @@ public class OperatorService {
             controllerStarted = true;
             startController();
         }
-        plane().users().ensureControlPlane();
+        controlPlane().users().ensureControlPlane();
     }
 
     private void startController() {

@@ -135,7 +135,7 @@ final class ArchiveWatch implements Runnable {
         if (upgrade != null && other != null && follows != null && state.isPresent()) {
             checkInactiveSide(other, follows, upgrade.first(), primary, state.get().command());
         }
-        tell();
+        updateAlert();
     }
 
     private Optional<ArchiverState> serving(ClusterSpec spec, Backup backup, String primary) {
@@ -164,7 +164,8 @@ final class ArchiveWatch implements Runnable {
                     state.get()
                             .withBlocker(
                                     "archive_command on %s is the same as on %s; change it to archive to a separate location: %s"
-                                            .formatted(primary, serving, place(backup))));
+                                            .formatted(
+                                                    primary, serving, repositoryOption(backup))));
             return;
         }
         if (side.prepare(spec, primary, true)) {
@@ -176,7 +177,7 @@ final class ArchiveWatch implements Runnable {
         side.recordArchiverState(primary, state.get());
     }
 
-    private static String place(Backup backup) {
+    private static String repositoryOption(Backup backup) {
         return switch (backup.engine()) {
             case PGBACKREST -> "--stanza=" + backup.stanza();
             case WAL_G -> "--config " + backup.repository();
@@ -187,7 +188,7 @@ final class ArchiveWatch implements Runnable {
         return ArchiverState.query(context.dialer(), spec, node, restart, BackupContext.TIMEOUT);
     }
 
-    private void tell() {
+    private void updateAlert() {
         List<String> problems =
                 sides.values().stream()
                         .map(ArchivingTracker::failureReason)

@@ -56,7 +56,7 @@ final class NewRepositoryLocation {
             return false;
         }
         if (!backup.equals(known) && !clock.instant().isBefore(next)) {
-            look(backup);
+            checkForBackups(backup);
         }
         return bare && backup.equals(known);
     }
@@ -66,7 +66,7 @@ final class NewRepositoryLocation {
         bare = false;
     }
 
-    private void look(Backup backup) {
+    private void checkForBackups(Backup backup) {
         try {
             bare =
                     tools.apply(backup).list().stream().noneMatch(TakenBackup::full)

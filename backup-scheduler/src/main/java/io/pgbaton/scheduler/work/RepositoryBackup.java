@@ -58,7 +58,7 @@ record RepositoryBackup(
             remarks.add("a full backup, because there is no usable base for an incremental one");
         }
         String additional = expireOldBackups(tool, repository);
-        tell(taken);
+        publishCompleted(taken);
         String label = taken.label() + " of " + source + place;
         return label
                 + (remarks.isEmpty() ? "" : " (" + String.join("; ", remarks) + ")")
@@ -157,7 +157,7 @@ record RepositoryBackup(
         }
     }
 
-    private void tell(TakenBackup taken) {
+    private void publishCompleted(TakenBackup taken) {
         Instant now = context.clock().instant();
         context.events()
                 .accept(

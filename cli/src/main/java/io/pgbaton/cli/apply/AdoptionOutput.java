@@ -40,7 +40,7 @@ final class AdoptionOutput {
         return switch (end) {
             case AdoptionEnd.Adopted(Topology topology) -> adopted(topology);
             case AdoptionEnd.Refused(Refusal refusal) -> refused(refusal);
-            case AdoptionEnd.Open(boolean decided) -> throw late(decided, timeout);
+            case AdoptionEnd.Open(boolean decided) -> throw timeoutError(decided, timeout);
         };
     }
 
@@ -90,7 +90,7 @@ final class AdoptionOutput {
         return 1;
     }
 
-    private CommandException late(boolean decided, Duration timeout) {
+    private CommandException timeoutError(boolean decided, Duration timeout) {
         return new CommandException(
                 "cluster "
                         + cluster

@@ -336,7 +336,7 @@ public final class ApplyCommand implements Callable<Integer> {
         if (root.json()) {
             root.printJson(plan);
         } else {
-            root.out().println(told(spec, plan));
+            root.out().println(describePlan(spec, plan));
         }
         return plan instanceof AdoptionPlan.Feasible ? 0 : 1;
     }
@@ -353,7 +353,7 @@ public final class ApplyCommand implements Callable<Integer> {
         }
     }
 
-    private static String told(ClusterSpec spec, AdoptionPlan plan) {
+    private static String describePlan(ClusterSpec spec, AdoptionPlan plan) {
         StringBuilder text = new StringBuilder("cluster " + spec.name());
         switch (plan) {
             case AdoptionPlan.Feasible feasible -> {

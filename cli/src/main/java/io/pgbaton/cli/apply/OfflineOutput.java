@@ -29,15 +29,15 @@ final class OfflineOutput {
 
     /** Reports a valid cluster document and returns the exit status. */
     int printValidCluster(String name) {
-        return tell("cluster", name, UNCHECKED_FOR_CLUSTER);
+        return printResult("cluster", name, UNCHECKED_FOR_CLUSTER);
     }
 
     /** Reports a valid receiver document and returns the exit status. */
     int printValidReceiver(String name) {
-        return tell("receiver", name, UNCHECKED_FOR_RECEIVER);
+        return printResult("receiver", name, UNCHECKED_FOR_RECEIVER);
     }
 
-    private int tell(String kind, String name, List<String> unchecked) {
+    private int printResult(String kind, String name, List<String> unchecked) {
         if (root.json()) {
             root.printJson(Map.of(kind, name, "outcome", "reads", "notChecked", unchecked));
         } else {

@@ -64,9 +64,9 @@ final class BackupListCommand extends ClusterCommand {
             top().printJson(Map.of("cluster", cluster, "backups", backups, "runs", runs));
             return 0;
         }
-        repositories.forEach(this::tell);
-        tell("backup", nextBackup(declared.backup()), runs.get(RunKind.BACKUP));
-        tell("drill", next(declared.backup().drills()), runs.get(RunKind.DRILL));
+        repositories.forEach(this::print);
+        print("backup", nextBackup(declared.backup()), runs.get(RunKind.BACKUP));
+        print("drill", next(declared.backup().drills()), runs.get(RunKind.DRILL));
         return 0;
     }
 
@@ -84,7 +84,7 @@ final class BackupListCommand extends ClusterCommand {
                 : "next " + Times.until(schedule.nextDueAfter(now()), now());
     }
 
-    private void tell(BackupTool repository) {
+    private void print(BackupTool repository) {
         if (!repository.repository().isEmpty()) {
             top().out().println(repository.repository() + ":");
         }
@@ -121,7 +121,7 @@ final class BackupListCommand extends ClusterCommand {
         return chains.isIntact(backup) ? "intact" : "CHECKSUM ERRORS";
     }
 
-    private void tell(String noun, String next, @Nullable BackupRun run) {
+    private void print(String noun, String next, @Nullable BackupRun run) {
         top().out().println("%-6s  %s%s".formatted(noun, next, run == null ? "" : last(run)));
     }
 

@@ -106,11 +106,11 @@ record RestoreChoices(Pgbaton root, Store store, String cluster) {
                 .filter(drilled -> drilled.label().equals(proof.backup()) && drilled.size() > 0)
                 .findFirst()
                 .map(drilled -> proof.took().toMillis() * (double) backup.size() / drilled.size())
-                .map(millis -> told(Duration.ofMillis(millis.longValue())))
+                .map(millis -> formatDuration(Duration.ofMillis(millis.longValue())))
                 .orElse("-");
     }
 
-    private static String told(Duration takes) {
+    private static String formatDuration(Duration takes) {
         return takes.toMinutes() < 2 ? takes.toSeconds() + 1 + " s" : takes.toMinutes() + " min";
     }
 }

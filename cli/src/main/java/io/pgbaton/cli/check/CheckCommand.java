@@ -124,7 +124,7 @@ public final class CheckCommand implements Callable<Integer> {
             case ClusterCheck.Unseen unseen ->
                     throw new CommandException(
                             CheckText.of(unseen) + (unseen.password() ? "" : connection.hint()));
-            case ClusterCheck.Seen seen -> told(seen);
+            case ClusterCheck.Seen seen -> printReport(seen);
         };
     }
 
@@ -151,7 +151,7 @@ public final class CheckCommand implements Callable<Integer> {
                 allowedDifferences);
     }
 
-    private int told(ClusterCheck.Seen seen) {
+    private int printReport(ClusterCheck.Seen seen) {
         CheckReport report = seen.report();
         if (root.json()) {
             root.printJson(report);

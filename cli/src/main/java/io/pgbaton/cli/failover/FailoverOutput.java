@@ -118,15 +118,15 @@ final class FailoverOutput {
                 if (report != null) {
                     steps.printChecks(report.failedChecks());
                 }
-                tell("was refused, and nothing was changed", request);
+                printFailure("was refused, and nothing was changed", request);
             }
             case READOPTED ->
-                    tell("was aborted, and the old primary accepts writes again", request);
+                    printFailure("was aborted, and the old primary accepts writes again", request);
             case WITHDRAWN ->
-                    tell(
+                    printFailure(
                             "was not executed, and the recovery in progress continues without it",
                             request);
-            case CANCELLED -> tell("was canceled", request);
+            case CANCELLED -> printFailure("was canceled", request);
             case ASKED, RUNNING ->
                     throw new IllegalStateException("request has not ended: " + request);
         }
@@ -134,7 +134,7 @@ final class FailoverOutput {
         return succeeded ? 0 : 1;
     }
 
-    private void tell(String what, ForcedFailoverRequest request) {
+    private void printFailure(String what, ForcedFailoverRequest request) {
         root.err()
                 .println(
                         "pgbaton: the failover of "

@@ -61,12 +61,12 @@ public final class ReleaseCommand extends OperationCommand {
         }
         top().out()
                 .println(
-                        held.map(hold -> told(cluster, hold))
+                        held.map(hold -> describeRelease(cluster, hold))
                                 .orElse("cluster " + cluster + " was not on hold"));
         return 0;
     }
 
-    private static String told(String cluster, Hold hold) {
+    private static String describeRelease(String cluster, Hold hold) {
         return switch (hold.kind()) {
             case OPERATOR ->
                     "cluster "

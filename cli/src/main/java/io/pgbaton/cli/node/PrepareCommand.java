@@ -89,7 +89,9 @@ final class PrepareCommand implements Callable<Integer> {
                         root.external().clock(),
                         root.external()::sleep);
         return new NodePreparation(
-                        context, new PrepareOptions(node, data, bin, reclone, discard), this::tell)
+                        context,
+                        new PrepareOptions(node, data, bin, reclone, discard),
+                        this::printProgress)
                 .run();
     }
 
@@ -101,7 +103,7 @@ final class PrepareCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(String what) {
+    private void printProgress(String what) {
         root.err().println("pgbaton: " + node + " " + what);
         root.err().flush();
     }

@@ -100,7 +100,7 @@ final class TakeCommand extends ClusterCommand {
         SiteActivationRequest.Force forced =
                 !force || reason == null ? null : new SiteActivationRequest.Force(reason, fenced);
         SiteActivationRequest first = take(requests, dryRun || force, forced);
-        if (!force || dryRun || !could(first)) {
+        if (!force || dryRun || !wouldSucceed(first)) {
             return end(first, here);
         }
         TypedConfirmation.require(top(), confirm, "site", here);
@@ -137,12 +137,13 @@ final class TakeCommand extends ClusterCommand {
         }
     }
 
-    private static boolean could(SiteActivationRequest request) {
+    private static boolean wouldSucceed(SiteActivationRequest request) {
         return request.state() == SiteActivationRequest.State.CHECKED && request.allChecksPassed();
     }
 
     private int end(SiteActivationRequest request, String here) {
-        boolean succeeded = request.state() == SiteActivationRequest.State.DONE || could(request);
+        boolean succeeded =
+                request.state() == SiteActivationRequest.State.DONE || wouldSucceed(request);
         if (top().json()) {
             top().printJson(request);
         } else if (succeeded) {

@@ -149,7 +149,7 @@ final class StatusText {
         }
         SwitchoverRequest asked = status.switchover();
         if (asked != null) {
-            lines.add("REQUESTED " + asked(asked, status));
+            lines.add("REQUESTED " + describeSwitchover(asked, status));
         }
         ForcedFailoverRequest ordered = status.failover();
         if (ordered != null) {
@@ -164,7 +164,7 @@ final class StatusText {
         }
         RestartRequest restart = status.restart();
         if (restart != null) {
-            lines.add("RESTART   by " + restart.author() + ", " + turn(restart));
+            lines.add("RESTART   by " + restart.author() + ", " + describeRestartStep(restart));
         }
         ParameterReport parameters = status.parameters();
         if (parameters != null) {
@@ -225,7 +225,7 @@ final class StatusText {
                         journal.reason());
     }
 
-    private static String asked(SwitchoverRequest asked, ClusterStatus status) {
+    private static String describeSwitchover(SwitchoverRequest asked, ClusterStatus status) {
         return "switchover%s by %s%s, %s"
                 .formatted(
                         asked.to() == null ? "" : " to " + asked.to(),
@@ -238,7 +238,7 @@ final class StatusText {
                                 : "not started; to cancel: pgbaton switchover --cancel");
     }
 
-    private static String turn(RestartRequest restart) {
+    private static String describeRestartStep(RestartRequest restart) {
         return restart.current()
                         .map(
                                 stop ->

@@ -82,18 +82,18 @@ final class SwitchoverOutput {
                                             : "pgbaton: a switchover of "
                                                     + cluster
                                                     + " would be refused");
-            case REFUSED -> tell("was refused, and nothing was changed", request);
+            case REFUSED -> printFailure("was refused, and nothing was changed", request);
             case ROLLED_BACK ->
-                    tell("was rolled back, and the old primary accepts writes", request);
-            case OVERTAKEN -> tell("was superseded by a failover", request);
-            case CANCELLED -> tell("was canceled", request);
+                    printFailure("was rolled back, and the old primary accepts writes", request);
+            case OVERTAKEN -> printFailure("was superseded by a failover", request);
+            case CANCELLED -> printFailure("was canceled", request);
             case ASKED, RUNNING ->
                     throw new IllegalStateException("request has not ended: " + request);
         }
         return succeeded ? 0 : 1;
     }
 
-    private void tell(String what, SwitchoverRequest request) {
+    private void printFailure(String what, SwitchoverRequest request) {
         root.err()
                 .println(
                         "pgbaton: the switchover of "

@@ -91,13 +91,13 @@ final class StartCommand extends ClusterCommand {
                                         MajorUpgrade.allowsSwitchback(survey.major())));
             } else {
                 print(cluster, survey);
-                top().out().println(told(rehearsal));
+                top().out().println(describeRehearsal(rehearsal));
             }
             return survey.hasNoBlockers() ? 0 : 1;
         }
         if (!top().json()) {
             top().out().println(MajorUpgrade.describeRollback(survey.major()));
-            top().out().println(told(rehearsal));
+            top().out().println(describeRehearsal(rehearsal));
         }
         String next =
                 file == null
@@ -135,7 +135,7 @@ final class StartCommand extends ClusterCommand {
             @Nullable UpgradeRehearsal rehearsal,
             boolean switchback) {}
 
-    private String told(@Nullable UpgradeRehearsal rehearsal) {
+    private String describeRehearsal(@Nullable UpgradeRehearsal rehearsal) {
         String how = "pgbaton major-upgrade rehearse --to " + to;
         if (rehearsal == null || rehearsal.to() != to) {
             return "not rehearsed yet; on a database host, as PostgreSQL's system user, run: "

@@ -54,12 +54,12 @@ abstract class StepCommand extends ClusterCommand {
         }
 
         @Override
-        final MajorUpgrade ask(UpgradeRequests upgrades, Requester requester) {
+        final MajorUpgrade submit(UpgradeRequests upgrades, Requester requester) {
             return upgrades.switchSides(requester, back, agreed);
         }
 
         @Override
-        final boolean good(MajorUpgrade ended) {
+        final boolean succeeded(MajorUpgrade ended) {
             return ended.moved() != back;
         }
     }
@@ -112,12 +112,12 @@ abstract class StepCommand extends ClusterCommand {
         }
 
         @Override
-        MajorUpgrade ask(UpgradeRequests upgrades, Requester requester) {
+        MajorUpgrade submit(UpgradeRequests upgrades, Requester requester) {
             return upgrades.removeInactiveSide(requester, false);
         }
 
         @Override
-        boolean good(MajorUpgrade ended) {
+        boolean succeeded(MajorUpgrade ended) {
             return ended.hasEnded();
         }
     }
@@ -171,12 +171,12 @@ abstract class StepCommand extends ClusterCommand {
         }
 
         @Override
-        MajorUpgrade ask(UpgradeRequests upgrades, Requester requester) {
+        MajorUpgrade submit(UpgradeRequests upgrades, Requester requester) {
             return upgrades.removeInactiveSide(requester, true);
         }
 
         @Override
-        boolean good(MajorUpgrade ended) {
+        boolean succeeded(MajorUpgrade ended) {
             return ended.hasEnded();
         }
     }
@@ -184,15 +184,15 @@ abstract class StepCommand extends ClusterCommand {
     /** Asks the user to confirm a step that deletes data. By default, does nothing. */
     void confirm(UpgradeRequests upgrades, String cluster) {}
 
-    abstract MajorUpgrade ask(UpgradeRequests upgrades, Requester requester);
+    abstract MajorUpgrade submit(UpgradeRequests upgrades, Requester requester);
 
-    abstract boolean good(MajorUpgrade ended);
+    abstract boolean succeeded(MajorUpgrade ended);
 
     @Override
     protected final int run(Store store, String cluster) {
         UpgradeRequests upgrades = new UpgradeRequests(store, cluster, top().external().clock());
         confirm(upgrades, cluster);
-        MajorUpgrade asked = ask(upgrades, author.requester(reason.text()));
+        MajorUpgrade asked = submit(upgrades, author.requester(reason.text()));
         Set<State> ends =
                 asked.state() == State.REMOVING
                         ? EnumSet.of(State.OVER)
@@ -200,6 +200,6 @@ abstract class StepCommand extends ClusterCommand {
         UpgradeOutput output = new UpgradeOutput(top(), cluster, upgrades);
         MajorUpgrade ended =
                 upgrades.await(asked, ends, output::printProgress, top().external()::sleep);
-        return output.printResult(ended, good(ended));
+        return output.printResult(ended, succeeded(ended));
     }
 }

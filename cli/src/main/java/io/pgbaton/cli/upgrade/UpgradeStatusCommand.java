@@ -49,7 +49,10 @@ final class UpgradeStatusCommand extends ClusterCommand {
         MajorUpgrade upgrade = newest.get();
         UpgradeReport report =
                 UpgradeReport.of(
-                        cluster, upgrade, upgrades.nodes(upgrade), look(store, cluster, upgrade));
+                        cluster,
+                        upgrade,
+                        upgrades.nodes(upgrade),
+                        readInactiveSide(store, cluster, upgrade));
         if (top().json()) {
             top().printJson(report);
         } else {
@@ -58,7 +61,7 @@ final class UpgradeStatusCommand extends ClusterCommand {
         return 0;
     }
 
-    private InactiveSideStatus look(Store store, String cluster, MajorUpgrade upgrade) {
+    private InactiveSideStatus readInactiveSide(Store store, String cluster, MajorUpgrade upgrade) {
         Optional<ClusterSpec> serving =
                 DeclaredFile.of(store, cluster)
                         .read()

@@ -33,7 +33,7 @@ class StatusCommandTest {
                 .put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", CommandConsole.NOW))
                 .put(Key.topology("orders"), Samples.topology())
                 .put(
-                        Key.outlook("orders"),
+                        Key.forecast("orders"),
                         new FailureForecast(
                                 new Epoch(2),
                                 List.of(

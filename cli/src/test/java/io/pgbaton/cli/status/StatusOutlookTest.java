@@ -32,7 +32,7 @@ class StatusOutlookTest {
                 .put(Key.topology("orders"), Samples.topology())
                 .put(Key.decider("orders"), new Member("c1", "127.0.0.61:8082", CommandConsole.NOW))
                 .put(
-                        Key.outlook("orders"),
+                        Key.forecast("orders"),
                         new FailureForecast(
                                 EPOCH, List.of(new FailureForecast.Loss("pg2", false, PROMISE))));
     }

@@ -83,8 +83,8 @@ class MeasureTest {
                         9,
                         null,
                         List.of(
-                                new ClientFigures.Told("terminated", false, 4),
-                                new ClientFigures.Told("refused", true, 9)));
+                                new ClientFigures.ErrorCount("terminated", false, 4),
+                                new ClientFigures.ErrorCount("refused", true, 9)));
 
         // When
         List<String> lines =

@@ -57,9 +57,9 @@ final class FailureForecastWriter {
         }
         FailureForecast forecast =
                 new Forecast(context.spec(), topology, evidence, parts.apply(topology), following)
-                        .outlook(successions);
-        if (!journalStore.notices().outlook().equals(Optional.of(forecast))) {
-            journalStore.notices().outlook(forecast);
+                        .predict(successions);
+        if (!journalStore.notices().forecast().equals(Optional.of(forecast))) {
+            journalStore.notices().forecast(forecast);
         }
     }
 }

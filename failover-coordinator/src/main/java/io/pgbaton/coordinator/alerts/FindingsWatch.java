@@ -44,7 +44,7 @@ final class FindingsWatch {
     private List<Finding> unreplaced(Topology topology) {
         return journalStore
                 .notices()
-                .outlook()
+                .forecast()
                 .filter(forecast -> forecast.epoch().equals(topology.epoch()))
                 .flatMap(Forecast::noSuccessorFinding)
                 .stream()

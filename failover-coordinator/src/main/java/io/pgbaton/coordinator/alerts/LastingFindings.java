@@ -89,11 +89,11 @@ final class LastingFindings {
             epoch = current;
             periods.values().removeIf(spell -> !spell.reported());
         }
-        found.forEach(finding -> lasts(finding, now));
+        found.forEach(finding -> extendPeriod(finding, now));
         periods.entrySet().removeIf(entry -> isOver(entry.getKey(), entry.getValue(), now));
     }
 
-    private void lasts(Finding finding, long now) {
+    private void extendPeriod(Finding finding, long now) {
         Subject subject = new Subject(finding.kind(), finding.subject());
         Spell before = periods.getOrDefault(subject, new Spell(observed, now, false));
         boolean reported =

@@ -45,7 +45,7 @@ public final class RoundReporter implements AutoCloseable {
 
     /** Publishes and stores a verdict on the primary, and updates the suspicion. */
     public void publishVerdict(Topology topology, Judgement judgement) {
-        publisher.tell(topology, judgement);
+        publisher.publishIfChanged(topology, judgement);
         suspicion.update(topology, judgement);
         recorder.update(topology, judgement);
     }

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  * failed together with it, and cannot confirm that they are disconnected
  * (docs/design/decisions/0034). Also reports an unreachable primary whose voters are up but whose
  * replication status the monitor role may not read. This class only reports; no failover starts
- * without a conviction.
+ * without a failure verdict.
  *
  * <p>A condition that lasts less than a second is not reported, because in every failover the
  * vantages notice the failure a moment before the voters do.
@@ -51,7 +51,7 @@ public final class UnconfirmedDeath {
     }
 
     /**
-     * Examines a judgement that does not convict the primary, and reports a refusal once the
+     * Examines a judgement that does not declare the primary failed, and reports a refusal once the
      * condition has persisted.
      */
     public void reportIfPersistent(Topology topology, Judgement judgement, Evidence evidence) {

@@ -19,7 +19,7 @@ final class VerdictPublisher {
         this.context = context;
     }
 
-    void tell(Topology topology, Judgement judgement) {
+    void publishIfChanged(Topology topology, Judgement judgement) {
         String label = judgement.verdict().label();
         if (label.equals(last)) {
             return;

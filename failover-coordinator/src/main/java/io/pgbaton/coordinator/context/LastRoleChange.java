@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers when this decider last sealed a primary, so that outdated observations can be
  * discarded. Earlier observations of the old primary still show it as writable, and must not count
- * as a stray primary or a split brain. Earlier failed probes of the new primary must not convict
- * it, because it responded when it was sealed. Not thread-safe.
+ * as a stray primary or a split brain. Earlier failed probes of the new primary must not declare it
+ * failed, because it responded when it was sealed. Not thread-safe.
  */
 public final class LastRoleChange {
 

@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Determines why no automatic failover may start although the primary is convicted: the cluster
- * file, a hold, the dry check (step 0), a {@link FailoverDelay} or the fleet budget. These checks
- * run before any node is changed.
+ * Determines why no automatic failover may start although the primary is declared failed: the
+ * cluster file, a hold, the dry check (step 0), a {@link FailoverDelay} or the fleet budget. These
+ * checks run before any node is changed.
  */
 public final class Vetoes {
 
@@ -67,19 +67,19 @@ public final class Vetoes {
          * change at every check.
          */
         private Forecast.Succession toNoSuccessor() {
-            boolean meant =
+            boolean intended =
                     switch (veto) {
                         case NOT_AUTOMATIC, ON_HOLD, FLEET_BUDGET -> true;
                         default -> false;
                     };
             String why =
-                    meant || veto == Veto.MAY_LOSE_COMMITS || nodes.isEmpty()
+                    intended || veto == Veto.MAY_LOSE_COMMITS || nodes.isEmpty()
                             ? text
                             : nodes.entrySet().stream()
                                     .sorted(Map.Entry.comparingByKey())
                                     .map(node -> node.getKey() + " " + node.getValue())
                                     .collect(Collectors.joining("; ", text + " (", ")"));
-            return new Forecast.Succession.Nobody(why, meant);
+            return new Forecast.Succession.NoSuccessor(why, intended);
         }
     }
 
@@ -103,7 +103,7 @@ public final class Vetoes {
     }
 
     /**
-     * Returns whether a failover would start if the primary were convicted now. Has no side
+     * Returns whether a failover would start if the primary were declared failed now. Has no side
      * effects. Returns false if the primary may acknowledge commits alone (n = 0), because nothing
      * would then show that it is cut off.
      */
@@ -173,8 +173,8 @@ public final class Vetoes {
         if (objection.isPresent()) {
             return objection.get().toNoSuccessor();
         }
-        if (!judgement.verdict().convicts()) {
-            return new Forecast.Succession.Nobody(
+        if (!judgement.verdict().allowsFailover()) {
+            return new Forecast.Succession.NoSuccessor(
                     "the primary's failure could not be confirmed: " + judgement.reason(), false);
         }
         List<QuorumRule> rules = Quorum.rules(topology, journalStore.epochs());
@@ -189,7 +189,7 @@ public final class Vetoes {
         Evidence revocable = evidence.without(blocked);
         if (DryCheck.checkAutomatic(context.spec(), rules, revocable, primary, primary)
                 .isPresent()) {
-            return new Forecast.Succession.Nobody(
+            return new Forecast.Succession.NoSuccessor(
                     "an operator must first restart %s with the primary's limits"
                             .formatted(String.join(" and ", blocked)),
                     false);

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Convicts a primary that rejects new logins because of its own storage, once enough voters have
- * confirmed that with logins of their own (docs/design/failover.md, "Broken storage"). Used only on
- * the decider's thread.
+ * Declares a primary failed that rejects new logins because of its own storage, once enough voters
+ * have confirmed that with logins of their own (docs/design/failover.md, "Broken storage"). Used
+ * only on the decider's thread.
  */
 final class BrokenStorage {
 
@@ -59,9 +59,10 @@ final class BrokenStorage {
     }
 
     /**
-     * Has the voters test the primary if that is due, and returns whether the primary is convicted.
+     * Has the voters test the primary if that is due, and returns whether the primary is declared
+     * failed.
      */
-    boolean testOrConvict(Topology topology, Verdict verdict) {
+    boolean testOrDeclareFailed(Topology topology, Verdict verdict) {
         StorageError error = verdict instanceof Verdict.NoLogins logins ? logins.storage() : null;
         if (error == null
                 || error.lasted().compareTo(MIN_DURATION) < 0

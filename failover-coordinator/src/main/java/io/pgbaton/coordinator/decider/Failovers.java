@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Starts automatic failovers: determines whether the primary is convicted, and whether a veto
+ * Starts automatic failovers: determines whether the primary is declared failed, and whether a veto
  * applies.
  */
 final class Failovers {
@@ -68,7 +68,7 @@ final class Failovers {
                 Judge.judge(context.spec(), topology, evidence, stuck.reconnecting(topology));
         Verdict verdict = judgement.verdict();
         boolean failing =
-                verdict.convicts()
+                verdict.allowsFailover()
                         || judgement.redial()
                         || journalStore.openJournal().isPresent()
                         || (verdict instanceof Verdict.NoLogins logins && logins.storage() != null);
@@ -98,13 +98,13 @@ final class Failovers {
     }
 
     /**
-     * Returns whether the primary is convicted. If the voters' connections are in doubt, the voters
-     * are first made to reconnect.
+     * Returns whether the primary is declared failed. If the voters' connections are in doubt, the
+     * voters are first made to reconnect.
      */
-    boolean tryConvict(Topology topology, Judgement judgement, Evidence evidence) {
-        return storage.testOrConvict(topology, judgement.verdict())
-                || judgement.verdict().convicts()
-                || stuck.redialOrConvict(
+    boolean tryDeclareFailed(Topology topology, Judgement judgement, Evidence evidence) {
+        return storage.testOrDeclareFailed(topology, judgement.verdict())
+                || judgement.verdict().allowsFailover()
+                || stuck.redialOrDeclareFailed(
                         topology, judgement, () -> mayRedial(topology, judgement, evidence));
     }
 
@@ -122,20 +122,20 @@ final class Failovers {
     }
 
     /**
-     * Returns whether the last check would have convicted the primary if more voters had
+     * Returns whether the last check would have declared the primary failed if more voters had
      * reconnected.
      */
     boolean vetoed() {
         return stuck.vetoed();
     }
 
-    /** Reports why a primary that appears dead is not convicted. */
+    /** Reports why a primary that appears dead is not declared failed. */
     void reportUnconfirmedFailure(Topology topology, Judgement judgement, Evidence evidence) {
         unconfirmed.reportIfPersistent(topology, judgement, evidence);
     }
 
     /**
-     * Starts a failover from a convicted primary.
+     * Starts a failover from a failed primary.
      *
      * @return the outcome, or empty if a veto applies, which is then reported as a refusal
      */

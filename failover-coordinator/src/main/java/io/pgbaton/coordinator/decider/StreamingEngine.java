@@ -157,7 +157,7 @@ final class StreamingEngine implements ActiveSiteEngine {
         maintenance.restartBlockedStandbys(evidence, open != null);
         if (open == null) {
             maintenance.endSilentStreams(topology, evidence);
-            tell(round);
+            publishRound(round);
         }
         Optional<Outcome> ordered =
                 requests.handleFailover(topology, round.judgement(), evidence, open);
@@ -176,7 +176,7 @@ final class StreamingEngine implements ActiveSiteEngine {
                                 outcomes.isPromoting(open),
                                 evidence,
                                 open == null
-                                        && failovers.tryConvict(
+                                        && failovers.tryDeclareFailed(
                                                 topology, round.judgement(), evidence)));
         switch (next) {
             case NextStep.Abandon(Journal given, String why) -> abandon(round, given, why);
@@ -186,7 +186,7 @@ final class StreamingEngine implements ActiveSiteEngine {
         }
     }
 
-    private void tell(Round round) {
+    private void publishRound(Round round) {
         failovers.recordPrimaryPosition(round.topology(), round.evidence());
         reporter.publishVerdict(round.topology(), round.judgement());
         reporter.alertOnFindings(

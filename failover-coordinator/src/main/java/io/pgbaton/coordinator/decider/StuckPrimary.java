@@ -25,8 +25,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Handles a primary on which no commit completes, or to which only its voters are still connected.
- * Makes the voters reconnect, each on a separate thread, and convicts the primary only if it stays
- * stuck afterwards.
+ * Makes the voters reconnect, each on a separate thread, and declares the primary failed only if it
+ * stays stuck afterwards.
  */
 final class StuckPrimary {
 
@@ -55,19 +55,20 @@ final class StuckPrimary {
     }
 
     /**
-     * Makes the voters reconnect if that is due, and returns whether the primary is convicted as
-     * stuck.
+     * Makes the voters reconnect if that is due, and returns whether the primary is declared failed
+     * as stuck.
      *
      * @param mayRedial whether the voters may be disconnected now
      */
-    boolean redialOrConvict(Topology topology, Judgement judgement, BooleanSupplier mayRedial) {
+    boolean redialOrDeclareFailed(
+            Topology topology, Judgement judgement, BooleanSupplier mayRedial) {
         Duration silence = context.spec().failover().silence();
         long now = nanoTime.getAsLong();
         Redialing known = redialing;
         vetoed = false;
         if (known.stillStuck(judgement.verdict(), silence, now)) {
             List<QuorumRule> rules = Quorum.rules(topology, journalStore.epochs());
-            if (known.convicts(judgement.verdict(), rules, silence, now)) {
+            if (known.provesFailure(judgement.verdict(), rules, silence, now)) {
                 return true;
             }
             vetoed = true;
@@ -80,7 +81,7 @@ final class StuckPrimary {
     }
 
     /**
-     * Returns whether the last check would have convicted the primary if more voters had
+     * Returns whether the last check would have declared the primary failed if more voters had
      * reconnected.
      */
     boolean vetoed() {

@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One term as a cluster's decider. Evaluates the primary at each new observation, fails over from a
- * convicted primary, continues the work of the previous decider, and runs routine maintenance. Runs
- * on one thread. The lease guards every statement and every transaction (I1), so a term that has
- * not noticed its own end does no harm.
+ * failed primary, continues the work of the previous decider, and runs routine maintenance. Runs on
+ * one thread. The lease guards every statement and every transaction (I1), so a term that has not
+ * noticed its own end does no harm.
  */
 final class Term implements Runnable {
 
@@ -323,13 +323,13 @@ final class Term implements Runnable {
             return;
         }
         Journal open = journalStore.openJournal().orElse(null);
-        if (open == null ? sighted(view.get().spec()) : due()) {
+        if (open == null ? hasObservations(view.get().spec()) : due()) {
             now.runRound(topology.get(), open);
             idle = now.wasHealthy();
         }
     }
 
-    private boolean sighted(ClusterSpec spec) {
+    private boolean hasObservations(ClusterSpec spec) {
         return System.nanoTime() - sightedBy >= 0
                 || spec.failover().vantages().stream().noneMatch(decider.evidence()::needsPoll);
     }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes what an automatic failover would do about a convicted primary if {@code failover.mode}
+ * Describes what an automatic failover would do about a failed primary if {@code failover.mode}
  * allowed it. Has no side effects.
  *
  * @param text one clause for operators

@@ -45,8 +45,8 @@ public final class AsyncDataLossEstimate {
      * none.
      *
      * @param rules every quorum rule that must be satisfied ({@link Quorum#rules})
-     * @param verdict the verdict that convicted the primary; unless the primary is proven dead and
-     *     answers no vantage, it may still be committing alone
+     * @param verdict the verdict that declared the primary failed; unless the primary is proven
+     *     dead and answers no vantage, it may still be committing alone
      * @param without the primary
      */
     public Optional<CandidateChoice.Outcome.Refused> veto(

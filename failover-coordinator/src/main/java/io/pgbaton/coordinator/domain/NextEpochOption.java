@@ -90,8 +90,8 @@ public final class NextEpochOption {
      * Returns a reason to roll back to the old primary, if no standby can follow the promoted
      * candidate: the candidate rejects the standbys, or they cannot reach it. The candidate has
      * then acknowledged nothing [H2], and the old primary is unchanged. Applies only to a
-     * switchover, because in a failover the old primary was convicted and may be unable to serve
-     * clients.
+     * switchover, because in a failover the old primary was declared failed and may be unable to
+     * serve clients.
      *
      * @param epochs all recorded epochs
      */
@@ -126,7 +126,7 @@ public final class NextEpochOption {
         left.retainAll(others);
         Set<String> responding = new TreeSet<>(others);
         responding.add(topology.primary());
-        return others.stream().allMatch(node -> followsNobody(node, evidence))
+        return others.stream().allMatch(node -> hasNoUpstream(node, evidence))
                         && Quorum.hasEnoughRevoked(unsealed, responding)
                         && topology.rule().acknowledgedBy(left)
                 ? Optional.of(
@@ -150,7 +150,7 @@ public final class NextEpochOption {
                 .isPresent();
     }
 
-    private static boolean followsNobody(String node, Evidence evidence) {
+    private static boolean hasNoUpstream(String node, Evidence evidence) {
         return evidence.state(node)
                 .filter(NodeState::inRecovery)
                 .filter(state -> state.receiver() == null)

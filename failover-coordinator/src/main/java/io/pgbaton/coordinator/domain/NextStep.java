@@ -24,11 +24,11 @@ public sealed interface NextStep {
     /** Abandons the open recovery and begins a new epoch. */
     record Abandon(Journal open, String why) implements NextStep {}
 
-    /** Fails over from the convicted primary, unless a veto applies. */
+    /** Fails over from the failed primary, unless a veto applies. */
     record FailOver() implements NextStep {}
 
     /**
-     * Keeps the primary, which is not convicted: handles operators' requests, then routine
+     * Keeps the primary, which is not declared failed: handles operators' requests, then routine
      * maintenance.
      */
     record Keep() implements NextStep {}
@@ -53,8 +53,8 @@ public sealed interface NextStep {
      * @param open the open journal, or null if no recovery is in progress
      * @param unanswered how long the journal's current phase has been retried without progress
      * @param promoting whether the candidate's promotion was found in progress in this phase
-     * @param convicted whether the topology's primary is convicted; relevant only if no journal is
-     *     open
+     * @param declaredFailed whether the topology's primary is declared failed; relevant only if no
+     *     journal is open
      */
     record Seen(
             ClusterSpec spec,
@@ -64,7 +64,7 @@ public sealed interface NextStep {
             Duration unanswered,
             boolean promoting,
             Evidence evidence,
-            boolean convicted) {
+            boolean declaredFailed) {
 
         public Seen {
             epochs = List.copyOf(epochs);
@@ -79,7 +79,7 @@ public sealed interface NextStep {
                     .<NextStep>map(why -> new Abandon(open, why))
                     .orElseGet(() -> new Resume(open));
         }
-        return seen.convicted() ? new FailOver() : new Keep();
+        return seen.declaredFailed() ? new FailOver() : new Keep();
     }
 
     /**

@@ -14,7 +14,6 @@ import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.IdentifyingDialer;
-import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.Alert;

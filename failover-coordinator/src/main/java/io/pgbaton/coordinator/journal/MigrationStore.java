@@ -57,7 +57,7 @@ public final class MigrationStore {
         changes.add(keys.change(Migration.key(cluster), next));
         if (next.phase() == Migration.Phase.GUARDED) {
             // No engine runs in this phase, so the forecast would keep promising a failover.
-            changes.add(keys.change(Key.outlook(cluster), null));
+            changes.add(keys.change(Key.forecast(cluster), null));
         }
         keys.commit(changes.toArray(Change<?>[]::new));
     }

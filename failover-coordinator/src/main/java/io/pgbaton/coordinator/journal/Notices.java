@@ -49,13 +49,13 @@ public final class Notices {
     }
 
     /** Returns the stored outlook: what would happen if one more component failed. */
-    public Optional<FailureForecast> outlook() {
-        return keys.value(Key.outlook(cluster));
+    public Optional<FailureForecast> forecast() {
+        return keys.value(Key.forecast(cluster));
     }
 
     /** Stores the outlook: what would happen if one more component failed. */
-    public void outlook(FailureForecast forecast) {
-        keys.put(Key.outlook(cluster), forecast, 0);
+    public void forecast(FailureForecast forecast) {
+        keys.put(Key.forecast(cluster), forecast, 0);
     }
 
     /** Returns the stored comparison of {@code spec.parameters} with the nodes. */

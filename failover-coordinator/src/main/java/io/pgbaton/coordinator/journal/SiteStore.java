@@ -96,7 +96,7 @@ public final class SiteStore {
                         Key.suspicion(cluster),
                         Key.verdict(cluster),
                         Key.refusal(cluster),
-                        Key.outlook(cluster))
+                        Key.forecast(cluster))
                 .filter(keys::has)
                 .forEach(key -> changes.add(keys.change(key, null)));
         keys.commit(changes.toArray(Change<?>[]::new));

@@ -71,10 +71,10 @@ public final class PodLabeler implements AutoCloseable {
         long changeCount = 0;
         while (!closed) {
             try {
-                decider.view().ifPresent(this::look);
+                decider.view().ifPresent(this::updateLabels);
             } catch (RuntimeException e) {
                 LOG.warnf(e, "failed to update pod labels cluster=%s", decider.cluster());
-                tell(e.toString());
+                updateAlert(e.toString());
             }
             changeCount = pause(changeCount);
         }
@@ -94,7 +94,7 @@ public final class PodLabeler implements AutoCloseable {
         return changeCount;
     }
 
-    private void look(ClusterView view) {
+    private void updateLabels(ClusterView view) {
         ClusterSpec spec = view.spec();
         Topology topology = value(view.topology());
         if (spec == null || topology == null) {
@@ -121,7 +121,7 @@ public final class PodLabeler implements AutoCloseable {
         } catch (IOException e) {
             problem = reason(e);
         }
-        tell(problem);
+        updateAlert(problem);
     }
 
     /**
@@ -171,7 +171,7 @@ public final class PodLabeler implements AutoCloseable {
         }
     }
 
-    private void tell(@Nullable String problem) {
+    private void updateAlert(@Nullable String problem) {
         if (problem == null) {
             timers.track(AlertKind.DOORS_NOT_KEPT, null);
             alerts.clear(decider.cluster(), AlertKind.DOORS_NOT_KEPT.label(), now());

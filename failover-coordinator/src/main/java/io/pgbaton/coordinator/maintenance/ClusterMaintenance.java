@@ -3,7 +3,6 @@ package io.pgbaton.coordinator.maintenance;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.evidence.Evidence;

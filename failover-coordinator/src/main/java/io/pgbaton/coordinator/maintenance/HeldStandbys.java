@@ -94,7 +94,7 @@ final class HeldStandbys {
      * epoch.
      */
     boolean repointed(String node, Epoch epoch) {
-        return those(epoch, HeldStandby::repointed).contains(node);
+        return namesMatching(epoch, HeldStandby::repointed).contains(node);
     }
 
     /**
@@ -102,7 +102,8 @@ final class HeldStandbys {
      * primary.
      */
     Set<String> notDiverged(Epoch epoch) {
-        return those(epoch, standby -> standby.replayed() == HeldStandbyWal.Replayed.ON_LINE);
+        return namesMatching(
+                epoch, standby -> standby.replayed() == HeldStandbyWal.Replayed.ON_LINE);
     }
 
     /**
@@ -110,7 +111,7 @@ final class HeldStandbys {
      * is expected or because this class raises an alert for them.
      */
     Set<String> exemptFromAlert(Epoch epoch, Evidence evidence) {
-        return those(
+        return namesMatching(
                         epoch,
                         standby ->
                                 standby.end() == HeldStandbyWal.End.PAST_FORK
@@ -120,7 +121,7 @@ final class HeldStandbys {
                 .collect(Collectors.toSet());
     }
 
-    private Set<String> those(Epoch epoch, Predicate<HeldStandby> which) {
+    private Set<String> namesMatching(Epoch epoch, Predicate<HeldStandby> which) {
         return found.entrySet().stream()
                 .filter(
                         entry ->

@@ -19,7 +19,9 @@ final class InPlaceRestart {
     /** How long the primary may be down after {@code restart.command} has succeeded. */
     static final Duration STARTUP = Duration.ofSeconds(15);
 
-    /** How long a primary whose pod is replaced may be convicted, which includes its shutdown. */
+    /**
+     * How long a primary whose pod is replaced may be declared failed, which includes its shutdown.
+     */
     static final Duration POD_REPLACEMENT = Duration.ofMinutes(2);
 
     /** How long a restart that makes progress may prevent a failover. */
@@ -30,7 +32,7 @@ final class InPlaceRestart {
 
     private final Requests requests;
     private final RecoveryContext context;
-    private @Nullable Instant convictedSince;
+    private @Nullable Instant failedSince;
 
     InPlaceRestart(Requests requests, RecoveryContext context) {
         this.requests = requests;
@@ -39,7 +41,7 @@ final class InPlaceRestart {
 
     void hold(RestartRequest request, String primary) {
         Instant now = context.clock().instant();
-        convictedSince = null;
+        failedSince = null;
         requests.hold(
                 new Hold(
                         Hold.Kind.OPERATOR,
@@ -85,7 +87,7 @@ final class InPlaceRestart {
     }
 
     /**
-     * Returns why a convicted primary is no longer waited for, or empty if the restart explains its
+     * Returns why a failed primary is no longer waited for, or empty if the restart explains its
      * absence.
      *
      * @param ended the result of the restart; empty while it is running
@@ -100,10 +102,10 @@ final class InPlaceRestart {
      */
     private Optional<String> podFailure(Optional<RestartRuns.Ended> ended) {
         Instant now = context.clock().instant();
-        if (convictedSince == null) {
-            convictedSince = now;
+        if (failedSince == null) {
+            failedSince = now;
         }
-        return now.isAfter(convictedSince.plus(POD_REPLACEMENT))
+        return now.isAfter(failedSince.plus(POD_REPLACEMENT))
                 ? Optional.of("its new pod did not accept connections in time")
                 : ended.flatMap(RestartRuns.Ended::problem);
     }

@@ -78,7 +78,7 @@ final class RejoinRestarts {
                 continue;
             }
             if (fenced(state)) {
-                later(topology.epoch(), node, RestartReason.FENCED);
+                restartInBackground(topology.epoch(), node, RestartReason.FENCED);
             } else if (StreamingStandbys.follows(context.spec(), topology, node.name(), state)) {
                 if (down.remove(node.name())) {
                     // The node has rejoined. A later problem is unrelated to that restart, and
@@ -87,7 +87,7 @@ final class RejoinRestarts {
                 }
                 Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
             } else if (state.inRecovery() && offLine.contains(node.name())) {
-                later(topology.epoch(), node, RestartReason.OFF_LINE);
+                restartInBackground(topology.epoch(), node, RestartReason.OFF_LINE);
             }
         }
     }
@@ -115,11 +115,11 @@ final class RejoinRestarts {
                             .filter(record -> record.epoch().equals(open.epoch()))
                             .anyMatch(record -> record.toReclone().contains(node.name()));
             if (fenced(state)) {
-                later(open.epoch(), node, RestartReason.NEEDED);
+                restartInBackground(open.epoch(), node, RestartReason.NEEDED);
             } else if (wasChosen(node.name(), sealed, epochs) && !state.inRecovery()) {
-                later(open.epoch(), node, RestartReason.HALF);
+                restartInBackground(open.epoch(), node, RestartReason.HALF);
             } else if (state.inRecovery() && offLine) {
-                later(open.epoch(), node, RestartReason.OFF_LINE);
+                restartInBackground(open.epoch(), node, RestartReason.OFF_LINE);
             }
         }
     }
@@ -137,7 +137,7 @@ final class RejoinRestarts {
                 && StandbyNames.isFenced(state.synchronousStandbyNames());
     }
 
-    private void later(Epoch epoch, ClusterSpec.Node node, RestartReason reason) {
+    private void restartInBackground(Epoch epoch, ClusterSpec.Node node, RestartReason reason) {
         if (!timers.claimIfDue(node.name(), RETRY_INTERVAL)) {
             return;
         }

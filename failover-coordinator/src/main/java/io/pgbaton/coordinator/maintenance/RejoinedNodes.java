@@ -57,16 +57,16 @@ final class RejoinedNodes {
         }
         unreported = false;
         arrived.forEach(journalStore::removeFromRecloneLists);
-        Thread.ofVirtual().name("rejoined-nodes").start(() -> tell(arrived));
+        Thread.ofVirtual().name("rejoined-nodes").start(() -> publishRejoin(arrived));
     }
 
-    private void tell(Set<String> arrived) {
+    private void publishRejoin(Set<String> arrived) {
         try {
             for (Store.RawEntry entry :
                     store.list(Key.rejoinsPrefix(context.spec().name())).entries()) {
                 Versioned<Rejoin> rejoin = store.read(entry, Rejoin.class);
                 if (!rejoin.value().told() && arrived.contains(rejoin.value().node())) {
-                    tell(rejoin);
+                    publishRejoin(rejoin);
                 }
             }
         } catch (StoreUnavailable e) {
@@ -75,7 +75,7 @@ final class RejoinedNodes {
         }
     }
 
-    private void tell(Versioned<Rejoin> known) {
+    private void publishRejoin(Versioned<Rejoin> known) {
         String cluster = context.spec().name();
         Rejoin rejoin = known.value();
         Key<Rejoin> key = Key.rejoin(cluster, rejoin.epoch(), rejoin.node());
@@ -91,7 +91,7 @@ final class RejoinedNodes {
                                 rejoin.how().label(),
                                 context.clock().instant(),
                                 lost(rejoin.lost())));
-        store.commit(null, List.of(Change.replace(key, known, rejoin.asTold())));
+        store.commit(null, List.of(Change.replace(key, known, rejoin.asPublished())));
     }
 
     private static NodeRejoined.@Nullable Lost lost(Rejoin.@Nullable Lost lost) {

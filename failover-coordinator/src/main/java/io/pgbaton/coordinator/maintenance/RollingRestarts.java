@@ -130,7 +130,7 @@ public final class RollingRestarts {
 
     /**
      * Allows a failover again if a primary that is restarted in place has really failed. Called
-     * while the primary is convicted.
+     * while the primary is declared failed.
      */
     public void releaseIfPrimaryFailed(Topology topology, Judgement judgement) {
         if (!inPlace.isHolding()) {
@@ -186,7 +186,7 @@ public final class RollingRestarts {
         if (judgement.verdict() instanceof Verdict.Healthy && after.runsWithNewSettings(stop)) {
             inPlace.release();
         }
-        back(request, stop, after);
+        awaitReturn(request, stop, after);
     }
 
     private void begin(RestartRequest request, Judgement judgement, RestartPlan plan) {
@@ -195,7 +195,7 @@ public final class RollingRestarts {
             end(request, State.REFUSED, objection.get());
             return;
         }
-        Optional<String> unwell = unwell(judgement, plan);
+        Optional<String> unwell = reasonToWait(judgement, plan);
         if (unwell.isPresent()) {
             if (now().isAfter(request.asked().plus(DisturbanceWait.LIMIT))) {
                 end(request, State.REFUSED, unwell.get());
@@ -258,7 +258,7 @@ public final class RollingRestarts {
         return journalStore.requests().holdInForce(now()).map(Hold::describe);
     }
 
-    private static Optional<String> unwell(Judgement judgement, RestartPlan plan) {
+    private static Optional<String> reasonToWait(Judgement judgement, RestartPlan plan) {
         return judgement.verdict() instanceof Verdict.Healthy
                 ? plan.reasonToWait()
                 : Optional.of(
@@ -277,7 +277,7 @@ public final class RollingRestarts {
             return;
         }
         Optional<String> unwell =
-                unwell(judgement, plan)
+                reasonToWait(judgement, plan)
                         .or(
                                 () ->
                                         journalStore
@@ -336,7 +336,7 @@ public final class RollingRestarts {
             return;
         }
         Evidence since = plan.evidence().since(stop.node(), ended.get().timeSinceEnd());
-        back(request, stop, new RestartPlan(plan.spec(), plan.topology(), since));
+        awaitReturn(request, stop, new RestartPlan(plan.spec(), plan.topology(), since));
     }
 
     /**
@@ -377,7 +377,7 @@ public final class RollingRestarts {
                             + ": "
                             + describeFailure(last.get()));
         } else {
-            back(request, stop, plan);
+            awaitReturn(request, stop, plan);
         }
     }
 
@@ -388,7 +388,7 @@ public final class RollingRestarts {
                 : String.join("; ", SwitchoverReport.details(report.failedChecks()).values());
     }
 
-    private void back(RestartRequest request, RestartStep stop, RestartPlan plan) {
+    private void awaitReturn(RestartRequest request, RestartStep stop, RestartPlan plan) {
         Optional<String> out = plan.incompleteReason(stop);
         if (out.isPresent()) {
             waitOrStop(request, stop, stop.node() + " did not come back: " + out.get());

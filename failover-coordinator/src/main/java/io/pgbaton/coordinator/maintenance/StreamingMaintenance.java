@@ -6,7 +6,6 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.alerts.GrantsAlert;
@@ -151,7 +150,7 @@ public final class StreamingMaintenance implements AutoCloseable {
                         LEADER_CHECK_INTERVAL,
                         () -> moveEtcdLeader.accept(node.host()));
             } else if (!following.contains(node.name())
-                    && astray(node.name(), evidence)
+                    && isRepointDue(node.name(), evidence)
                     && held.due(node.name(), topology.epoch())) {
                 tasks.runInBackground(
                         node.name(), RETRY_INTERVAL, () -> follow(promise, topology, node.name()));
@@ -237,15 +236,14 @@ public final class StreamingMaintenance implements AutoCloseable {
                         MAX_TIMEOUT_CHECK_INTERVAL,
                         () ->
                                 receiverTimeouts.apply(
-                                        context.withDialer(routineDialer)
-                                                .access(promise),
+                                        context.withDialer(routineDialer).access(promise),
                                         name,
                                         lagging));
             }
         }
     }
 
-    private boolean astray(String node, Evidence evidence) {
+    private boolean isRepointDue(String node, Evidence evidence) {
         boolean diverged =
                 evidence.state(node).filter(StreamingStandbys::needsRepointing).isPresent();
         Duration lasts = timers.track(node, diverged ? true : null);

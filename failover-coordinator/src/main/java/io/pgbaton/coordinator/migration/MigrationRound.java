@@ -130,7 +130,9 @@ final class MigrationRound {
      * would demote it.
      */
     private boolean mayReplacePrimary(Verdict verdict) {
-        return keys.state().sync().isEmpty() ? verdict instanceof Verdict.Dead : verdict.convicts();
+        return keys.state().sync().isEmpty()
+                ? verdict instanceof Verdict.Dead
+                : verdict.allowsFailover();
     }
 
     private Optional<String> busy() {

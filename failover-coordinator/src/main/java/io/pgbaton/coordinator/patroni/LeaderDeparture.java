@@ -37,7 +37,7 @@ public record LeaderDeparture(Journal.Kind kind, String reason) {
                     new LeaderDeparture(
                             Journal.Kind.SWITCHOVER, "a switchover was requested from Patroni"));
         }
-        if (judgement.verdict().convicts()) {
+        if (judgement.verdict().allowsFailover()) {
             return failover(judgement.verdict().label() + ": " + judgement.reason());
         }
         Optional<NodeState> reported = evidence.state(primary);

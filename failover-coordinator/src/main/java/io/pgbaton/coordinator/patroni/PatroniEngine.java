@@ -283,7 +283,7 @@ public final class PatroniEngine implements Engine {
                 "Patroni leader change detected from=%s reason=%s",
                 topology.primary(), departure.reason());
         Journal open = journalStore.succession().begin(revoking, List.of());
-        context.tellStarted(open, false);
+        context.publishStarted(open, false);
         resume(open);
     }
 
@@ -291,7 +291,7 @@ public final class PatroniEngine implements Engine {
         boolean foreign = open.token() != journalStore.token();
         Journal journal = switchovers.recordRefusal(journalStore.takeOver(open));
         if (foreign) {
-            context.tellStarted(journal, true);
+            context.publishStarted(journal, true);
         }
         Topology before =
                 journalStore.topology().orElseThrow(() -> new IllegalStateException("no topology"));
@@ -303,7 +303,7 @@ public final class PatroniEngine implements Engine {
                         SLICE,
                         () -> canResumeOnOldPrimary(journal, before));
         switch (found) {
-            case PatroniRecovery.Found.Nobody(String why) ->
+            case PatroniRecovery.Found.NoPrimary(String why) ->
                     unproven.recordUnproven(
                             why, patroni.currentState().filter(PatroniState::paused).isPresent());
             case PatroniRecovery.Found.Leader(Topology next) -> {

@@ -61,12 +61,13 @@ public record PatroniPreflight(
                         ? new Check("hold", true, "none")
                         : new Check("hold", false, hold.describe() + "; run pgbaton release"));
         checks.add(leader());
-        checks.add(asked());
+        checks.add(checkPatroniIdle());
         checks.add(
                 new Check(
                         "candidate",
                         to.isPresent(),
-                        to.map(member -> member + " is streaming").orElseGet(() -> told(against))));
+                        to.map(member -> member + " is streaming")
+                                .orElseGet(() -> describeBlockers(against))));
         spec.pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         return new SwitchoverReport(primary, to.orElse(null), checks);
     }
@@ -88,7 +89,7 @@ public record PatroniPreflight(
         return patroni.members().keySet().stream().filter(name -> !name.equals(primary)).toList();
     }
 
-    private static String told(Map<String, String> against) {
+    private static String describeBlockers(Map<String, String> against) {
         List<String> lines = new ArrayList<>();
         against.forEach((member, why) -> lines.add(member + " " + why));
         return lines.isEmpty() ? "there is no other member" : String.join("; ", lines);
@@ -105,7 +106,7 @@ public record PatroniPreflight(
                 "%s is %s: %s".formatted(primary, judgement.verdict().label(), judgement.reason()));
     }
 
-    private Check asked() {
+    private Check checkPatroniIdle() {
         if (patroni.paused()) {
             return new Check("patroni", false, "Patroni is paused; run patronictl resume");
         }

@@ -43,7 +43,7 @@ public final class PatroniRecovery {
          *
          * @param why the reason, with the remedy in case it persists
          */
-        record Nobody(String why) implements Found {}
+        record NoPrimary(String why) implements Found {}
     }
 
     private final RecoveryContext context;
@@ -77,14 +77,15 @@ public final class PatroniRecovery {
         return Wait.every(POLL_INTERVAL)
                 .until(
                         timeout,
-                        () -> look(open, before, times, settled),
+                        () -> findPrimary(open, before, times, settled),
                         Found.Leader.class::isInstance);
     }
 
-    private Found look(Journal open, Topology before, StepTimes times, BooleanSupplier settled) {
+    private Found findPrimary(
+            Journal open, Topology before, StepTimes times, BooleanSupplier settled) {
         PatroniState state = patroni.currentState().orElse(null);
         if (state == null) {
-            return new Found.Nobody(
+            return new Found.NoPrimary(
                     "Patroni's keys under "
                             + patroni.prefix()
                             + " have not been read from etcd yet");
@@ -93,19 +94,19 @@ public final class PatroniRecovery {
         boolean missing =
                 leader == null || leader.equals(open.oldPrimary()) && !settled.getAsBoolean();
         if (missing && state.paused()) {
-            return new Found.Nobody(PatroniFitness.pausedMessage(context.spec()));
+            return new Found.NoPrimary(PatroniFitness.pausedMessage(context.spec()));
         }
         if (leader == null) {
-            return new Found.Nobody("no member holds Patroni's leader key; see patronictl list");
+            return new Found.NoPrimary("no member holds Patroni's leader key; see patronictl list");
         }
         if (missing) {
-            return new Found.Nobody(
+            return new Found.NoPrimary(
                     "%s still holds Patroni's leader key (%s); if this lasts longer than Patroni's ttl, see patronictl list"
                             .formatted(leader, open.reason()));
         }
         PatroniMember member = state.members().get(leader);
         if (member == null) {
-            return new Found.Nobody(
+            return new Found.NoPrimary(
                     leader
                             + " is Patroni's leader, but has not published its address in etcd; see its Patroni log");
         }
@@ -113,7 +114,7 @@ public final class PatroniRecovery {
                 state.rule(open.epoch(), leader)
                         .orElseGet(() -> soleMemberRule(open.epoch(), leader, before));
         return switch (proof.check(member.node().address())) {
-            case WriteProof.Answer.Unproven(String why) -> new Found.Nobody(why);
+            case WriteProof.Answer.Unproven(String why) -> new Found.NoPrimary(why);
             case WriteProof.Answer.Writes(int timeline) ->
                     seal(open, before, times, rule, timeline);
         };
@@ -135,7 +136,7 @@ public final class PatroniRecovery {
         String leader = rule.primary();
         boolean stays = leader.equals(before.primary());
         if (timeline < before.timeline() || !stays && timeline == before.timeline()) {
-            return new Found.Nobody(
+            return new Found.NoPrimary(
                     "%s accepts writes on timeline %d, which is not a successor of timeline %d of %s; see patronictl history"
                             .formatted(leader, timeline, before.timeline(), before.primary()));
         }
@@ -149,7 +150,7 @@ public final class PatroniRecovery {
                     EpochRecord.Outcome.READOPTED,
                     null);
             context.publishTopology(next);
-            context.tellAborted(
+            context.publishAborted(
                     open, "re-adopted", leader + " is still the leader: " + open.reason());
             return new Found.Leader(next);
         }

@@ -20,7 +20,7 @@ final class PatroniSuccession {
     static Forecast.Succession of(
             ClusterSpec spec, String primary, PatroniState patroni, Evidence evidence) {
         if (patroni.paused()) {
-            return new Forecast.Succession.Nobody(PatroniFitness.pausedMessage(spec), true);
+            return new Forecast.Succession.NoSuccessor(PatroniFitness.pausedMessage(spec), true);
         }
         List<String> able =
                 patroni.members().keySet().stream()
@@ -32,7 +32,7 @@ final class PatroniSuccession {
                                                 .isEmpty())
                         .toList();
         return able.isEmpty()
-                ? new Forecast.Succession.Nobody(
+                ? new Forecast.Succession.NoSuccessor(
                         "no running member is eligible for promotion by Patroni; see patronictl list "
                                 + PatroniFitness.scope(spec),
                         false)

@@ -155,7 +155,7 @@ final class PatroniSwitchovers {
                                     now())
                             .withPhase(RecoveryPhase.REVOKING);
             Journal open = journalStore.succession().begin(planned, request, report);
-            context.tellStarted(open, false);
+            context.publishStarted(open, false);
             try {
                 drain.await(pauseWatch, open.epoch(), leader.node().address());
             } catch (SwitchoverAborted e) {

@@ -34,6 +34,6 @@ public final class StayingPrimary {
                 open.kind() == Journal.Kind.SWITCHOVER
                         && open.abortReason().isEmpty()
                         && now.isBefore(open.began().plus(NOTICE));
-        return !asked && !mayBeAsked && !judgement.verdict().convicts();
+        return !asked && !mayBeAsked && !judgement.verdict().allowsFailover();
     }
 }

@@ -1,17 +1,16 @@
 package io.pgbaton.coordinator.readiness;
 
-import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Key;
-import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.PoolObserved;
@@ -122,7 +121,7 @@ public final class ReadinessWatch {
         }
 
         boolean lacksRights() {
-            return fitness != null && !fitness.grants().suffice();
+            return fitness != null && !fitness.grants().allowFailover();
         }
 
         /**
@@ -273,7 +272,7 @@ public final class ReadinessWatch {
                         .and(crossChecks.findDifferences(answering, primary, awaited))
                         .and(new Readiness(List.of(), new TreeMap<>(), unread));
         Readiness before = last.readiness();
-        tell(before, found);
+        updateAlert(before, found);
         last = new Found(found, logins, began, interval(before, found));
         checkedAt = beganAt;
         wanted = false;
@@ -326,7 +325,7 @@ public final class ReadinessWatch {
                 : INTERVAL;
     }
 
-    private void tell(Readiness before, Readiness found) {
+    private void updateAlert(Readiness before, Readiness found) {
         if (found.defects().isEmpty()) {
             if (before.defects().isEmpty()) {
                 alert.clear();
@@ -394,13 +393,13 @@ public final class ReadinessWatch {
     /** A node that is down is not reported here, because other alerts cover that. */
     private Seen failed(String node, Seen known, Rehearsal rehearsal, NodeException e) {
         return switch (e.kind()) {
-            case REJECTED, NOT_DIALLED -> known.refusing(shut(node, e));
+            case REJECTED, NOT_DIALLED -> known.refusing(loginFinding(node, e));
             case SQL -> known.refusing(rehearsal.rejectionDefect(node, e));
             default -> known.missedAgain(e);
         };
     }
 
-    private ReadinessFinding shut(String node, NodeException e) {
+    private ReadinessFinding loginFinding(String node, NodeException e) {
         String user = context.spec().credentials().control().user();
         return ReadinessFinding.stuck(
                 node, "role %s cannot log in: %s%s".formatted(user, e.getMessage(), remedy(e)));

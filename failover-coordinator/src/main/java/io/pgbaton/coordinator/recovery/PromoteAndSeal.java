@@ -75,7 +75,7 @@ public final class PromoteAndSeal {
                     candidate(chosen).rule().synchronous() ? startArming(chosen, standby) : null;
             Journal promoting = journalStore.write(times.addTo(chosen));
             times.recordStepEnd("choose", null);
-            context.tellAdvanced(promoting, "fork at " + candidate(chosen).fork().lsn());
+            context.publishAdvanced(promoting, "fork at " + candidate(chosen).fork().lsn());
             return promoteAndSeal(
                     promoting,
                     standby,
@@ -330,7 +330,7 @@ public final class PromoteAndSeal {
     private Journal sealing(Journal journal) {
         Journal written = journalStore.write(times.addTo(journal).withPhase(RecoveryPhase.SEALING));
         times.recordStepEnd("sealing-journaled", null);
-        context.tellAdvanced(written, null);
+        context.publishAdvanced(written, null);
         return written;
     }
 

@@ -164,7 +164,7 @@ public final class Readoption {
                     onRecord
                             ? journalStore.readopt(reported, rule(reported))
                             : journalStore.write(reported.withPhase(RecoveryPhase.READOPTING));
-            context.tellAdvanced(
+            context.publishAdvanced(
                     readopting, "the old primary is alive and is being re-adopted: " + veto.text());
             return readopt(readopting, control);
         } catch (NodeException | HigherPromiseException e) {
@@ -214,7 +214,7 @@ public final class Readoption {
                                                                                                         node))),
                                                 newest.fork()),
                                         Recovery.restoreCommands(List.copyOf(revoked))));
-        context.tellAdvanced(
+        context.publishAdvanced(
                 chosen,
                 newest.node() + " was already promoted, and continues with a new quorum rule");
         try (ParallelRevocation none = new ParallelRevocation()) {
@@ -278,7 +278,7 @@ public final class Readoption {
                 EpochRecord.Outcome.READOPTED,
                 null);
         context.publishTopology(topology);
-        context.tellAborted(journal, "re-adopted", primary + " accepts writes again: " + why);
+        context.publishAborted(journal, "re-adopted", primary + " accepts writes again: " + why);
         return new Outcome.Sealed(topology);
     }
 

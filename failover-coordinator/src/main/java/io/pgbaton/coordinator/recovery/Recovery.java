@@ -90,7 +90,7 @@ public final class Recovery {
             revocation.open(access, context.nodesWithout(oldPrimary));
             Journal journal = journalStore.succession().begin(planned, List.of(also));
             times.recordStepEnd("own", null);
-            context.tellStarted(journal, false);
+            context.publishStarted(journal, false);
             return proceed(access, journal, revocation, true);
         }
     }
@@ -107,7 +107,7 @@ public final class Recovery {
         Instant now = context.clock().instant();
         if (open != null && open.phase() == RecoveryPhase.REVOKING) {
             Journal journal = journalStore.succession().continueAsForced(open, request, found, now);
-            context.tellAdvanced(journal, request.describe());
+            context.publishAdvanced(journal, request.describe());
             return proceed(journal, false);
         }
         Journal journal =
@@ -123,9 +123,9 @@ public final class Recovery {
                                         open.nodesThatMayHavePromotion(context.nodes()));
         times.recordStepEnd("own", null);
         if (open != null) {
-            context.tellAborted(open, "abandoned", request.describe());
+            context.publishAborted(open, "abandoned", request.describe());
         }
-        context.tellStarted(journal, false);
+        context.publishStarted(journal, false);
         // Do not run fence.command when an open epoch is replaced: the old primary may have
         // become a standby of its candidate, and may be needed.
         return proceed(journal, open == null);
@@ -144,8 +144,8 @@ public final class Recovery {
                         .succession()
                         .abandonAndBegin(
                                 given, now, open.nodesThatMayHavePromotion(context.nodes()));
-        context.tellAborted(open, "abandoned", why);
-        context.tellStarted(journal, false);
+        context.publishAborted(open, "abandoned", why);
+        context.publishStarted(journal, false);
         return proceed(journal, false);
     }
 
@@ -154,7 +154,7 @@ public final class Recovery {
         boolean foreign = open.token() != journalStore.token();
         Journal journal = journalStore.takeOver(open);
         if (foreign) {
-            context.tellStarted(journal, true);
+            context.publishStarted(journal, true);
         }
         return proceed(journal, false);
     }

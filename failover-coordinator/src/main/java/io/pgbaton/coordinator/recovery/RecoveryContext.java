@@ -88,7 +88,7 @@ public record RecoveryContext(
         return nodes().stream().filter(name -> !name.equals(node)).toList();
     }
 
-    public void tellStarted(Journal journal, boolean resumed) {
+    public void publishStarted(Journal journal, boolean resumed) {
         events.publish(
                 new RecoveryStarted(
                         spec.name(),
@@ -100,7 +100,7 @@ public record RecoveryContext(
                         clock.instant()));
     }
 
-    public void tellAborted(Journal journal, String outcome, String why) {
+    public void publishAborted(Journal journal, String outcome, String why) {
         events.publish(
                 new RecoveryAborted(
                         spec.name(), journal.epoch().number(), outcome, why, clock.instant()));
@@ -122,7 +122,7 @@ public record RecoveryContext(
         events.publish(Sealing.topologyEvent(spec, topology));
     }
 
-    public void tellAdvanced(Journal journal, @Nullable String detail) {
+    public void publishAdvanced(Journal journal, @Nullable String detail) {
         Journal.Candidate candidate = journal.candidate();
         events.publish(
                 new RecoveryAdvanced(

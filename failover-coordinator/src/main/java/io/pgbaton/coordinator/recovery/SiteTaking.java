@@ -148,7 +148,7 @@ public final class SiteTaking {
         journalStore
                 .site()
                 .begin(journal, journalStore.openJournal().orElse(null), context.nodes(), base);
-        context.tellStarted(journal, false);
+        context.publishStarted(journal, false);
         return journal;
     }
 

@@ -80,7 +80,7 @@ final class ForcedFailovers {
             return Optional.empty();
         }
         if (request.waiting()) {
-            return asked(request, topology, judgement, evidence, open);
+            return processRequest(request, topology, judgement, evidence, open);
         }
         if (open != null && undecided(request, open)) {
             withdrawIfPrimaryAlive(request, preflight(topology, judgement, evidence, open));
@@ -122,7 +122,7 @@ final class ForcedFailovers {
                 decider.evidence().lastAnswers());
     }
 
-    private Optional<Outcome> asked(
+    private Optional<Outcome> processRequest(
             ForcedFailoverRequest request,
             Topology topology,
             Judgement judgement,

@@ -165,7 +165,7 @@ public final class InPlaceRestores {
                                 .toList());
         String waits = restartPendingNodes(restoration, there.nodes());
         if (!waits.isEmpty()) {
-            say(restoration, waits);
+            recordWaitReason(restoration, waits);
             return Optional.empty();
         }
         Optional<RestoreResult> restored = journalStore.requests().restoreResult(restoration);
@@ -178,20 +178,20 @@ public final class InPlaceRestores {
         without.removeAll(ready(restoration));
         Outcome outcome = new Adoption(context, journalStore).resume(restoration, there, without);
         if (outcome instanceof Outcome.Refused refused) {
-            say(restoration, told(refused.nodes()));
+            recordWaitReason(restoration, describeNodes(refused.nodes()));
             return Optional.empty();
         }
         return Optional.of(outcome);
     }
 
-    private void say(Restoration restoration, String waits) {
+    private void recordWaitReason(Restoration restoration, String waits) {
         if (!waits.equals(restoration.answer())) {
             LOG.infof("in-place restore request=%s %s", restoration.id(), waits);
             journalStore.requests().storeResult(restoration.withStatus(waits));
         }
     }
 
-    private static String told(Map<String, String> nodes) {
+    private static String describeNodes(Map<String, String> nodes) {
         return nodes.entrySet().stream()
                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                 .collect(Collectors.joining("; "));

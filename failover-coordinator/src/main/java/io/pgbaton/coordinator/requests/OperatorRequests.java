@@ -71,7 +71,7 @@ public final class OperatorRequests {
 
     /**
      * Handles rolling restarts and switchovers. Call this method only while the primary is not
-     * convicted.
+     * declared failed.
      */
     public Optional<Outcome> handleRestartsAndSwitchovers(
             Topology topology, Judgement judgement, Evidence evidence) {
@@ -80,7 +80,9 @@ public final class OperatorRequests {
         return switchovers.handleRequest(topology, judgement, evidence);
     }
 
-    /** Ends the hold of an in-place restart if the convicted primary has really failed. */
+    /**
+     * Ends the hold of an in-place restart if the primary has failed for another reason.
+     */
     public void releaseRestartHold(Topology topology, Judgement judgement) {
         restarts.releaseIfPrimaryFailed(topology, judgement);
     }

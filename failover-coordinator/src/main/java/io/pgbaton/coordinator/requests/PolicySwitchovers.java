@@ -68,7 +68,7 @@ public final class PolicySwitchovers {
 
     /**
      * Requests a switchover if the policy calls for one. Call this method only while no journal is
-     * open and the primary is not convicted.
+     * open and the primary is not declared failed.
      */
     public void requestIfDue(Topology topology, Judgement judgement) {
         heldBack = false;

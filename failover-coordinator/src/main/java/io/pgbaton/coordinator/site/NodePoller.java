@@ -151,7 +151,7 @@ final class NodePoller implements AutoCloseable {
             try (Session session = open(node.name())) {
                 SiteNodeQuery query = new SiteNodeQuery(session, TIMEOUT);
                 while (!closed) {
-                    answered(node.name(), query.look());
+                    answered(node.name(), query.readState());
                     LockSupport.parkNanos(
                             (System.nanoTime() - fastPollUntil < 0
                                             ? FAST_POLL_INTERVAL

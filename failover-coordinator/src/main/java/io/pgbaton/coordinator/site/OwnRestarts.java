@@ -32,7 +32,8 @@ final class OwnRestarts {
 
     /** Restarts a fenced node, which still runs as a primary but cannot acknowledge commits. */
     void restartFenced(String node) {
-        later(node, "is a former primary that is still running", "", Optional.empty());
+        restartInBackground(
+                node, "is a former primary that is still running", "", Optional.empty());
     }
 
     /** Restarts a standby that cannot follow the remote primary with its current data. */
@@ -41,7 +42,7 @@ final class OwnRestarts {
         // fixed the node, it needs a re-clone.
         boolean copied = repair == Rejoin.How.RECLONED || (timers.isDue(node) && !tried.add(node));
         boolean asks = copied && site.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
-        later(
+        restartInBackground(
                 node,
                 "cannot follow the primary at the other site with its current data",
                 copied ? " --reclone" : "",
@@ -60,7 +61,8 @@ final class OwnRestarts {
         Alert.ofNode(site.recovery(), node, AlertKind.RESTART_NEEDED).clear();
     }
 
-    private void later(String node, String reason, String option, Optional<String> forbidden) {
+    private void restartInBackground(
+            String node, String reason, String option, Optional<String> forbidden) {
         if (!timers.claimIfDue(node, RETRY_INTERVAL)) {
             return;
         }

@@ -80,7 +80,7 @@ final class SiteAlerts {
 
     /** Updates the status report and the alerts. Called in every round. */
     void updateReportAndAlerts(SiteReport.Role role, Topology topology, SiteSnapshot snapshot) {
-        both(snapshot);
+        checkTwoPrimaries(snapshot);
         SiteReport before = site.journalStore().site().report().orElse(null);
         boolean changed = before == null || before.role() != role;
         if (!snapshot.unasked().isEmpty() || !(timers.claimIfDue(this, INTERVAL) || changed)) {
@@ -115,7 +115,7 @@ final class SiteAlerts {
         site.journalStore().site().report(report);
         silent(report);
         behind(report, topology);
-        stands(
+        setAlert(
                 AlertKind.SITE_LOST_COMMITS,
                 !lost.isEmpty(),
                 Severity.WARNING,
@@ -183,10 +183,10 @@ final class SiteAlerts {
                 .forEach(kind -> Alert.ofCluster(context, kind).clear());
     }
 
-    private void both(SiteSnapshot snapshot) {
+    private void checkTwoPrimaries(SiteSnapshot snapshot) {
         List<String> here = writing(snapshot.localNodes());
         List<String> there = writing(snapshot.remoteNodes());
-        stands(
+        setAlert(
                 AlertKind.TWO_SITES_SERVE,
                 !here.isEmpty() && !there.isEmpty(),
                 Severity.CRITICAL,
@@ -212,7 +212,7 @@ final class SiteAlerts {
             Alert.ofCluster(site.recovery(), AlertKind.SITE_SILENT).clear();
         } else if (lasts.compareTo(SILENCE_THRESHOLD) >= 0) {
             boolean follows = report.role() == SiteReport.Role.FOLLOWS;
-            stands(
+            setAlert(
                     AlertKind.SITE_SILENT,
                     true,
                     follows ? Severity.CRITICAL : Severity.WARNING,
@@ -236,7 +236,7 @@ final class SiteAlerts {
                     report.standbySiteLag(report.at())
                             .filter(age -> age.compareTo(site.sites().maxLag()) <= 0)
                             .isEmpty();
-            stands(
+            setAlert(
                     AlertKind.SITE_BEHIND,
                     !nodes.isEmpty(),
                     whole ? Severity.CRITICAL : Severity.WARNING,
@@ -253,7 +253,7 @@ final class SiteAlerts {
                         + until.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private void stands(AlertKind kind, boolean persists, Severity severity, String text) {
+    private void setAlert(AlertKind kind, boolean persists, Severity severity, String text) {
         Alert alert = Alert.ofCluster(site.recovery(), kind);
         if (persists) {
             alert.raise(severity, text);

@@ -77,7 +77,9 @@ public final class SiteEngine implements Engine {
                         new BackgroundTasks());
         ReadinessWatch readiness =
                 new ReadinessWatch(
-                        context.withDialer(decider.dialer()), AlertClock.of(System::nanoTime), decider.routineLogins());
+                        context.withDialer(decider.dialer()),
+                        AlertClock.of(System::nanoTime),
+                        decider.routineLogins());
         this.homes = homes;
         this.activeSite = homes.get();
         this.refusals = new Refusals(context, journalStore);
@@ -174,10 +176,10 @@ public final class SiteEngine implements Engine {
         SiteSnapshot snapshot = roleInputs.snapshot();
         switch (role) {
             case SERVES -> serves(topology, roleInputs.open(), snapshot);
-            case GIVES -> gives(Objects.requireNonNull(roleInputs.open()));
+            case GIVES -> continueHandover(Objects.requireNonNull(roleInputs.open()));
             case REPLACED -> replaced(roleInputs, topology);
             case FOLLOWS -> follows(topology, snapshot);
-            case WAITS -> waits(topology);
+            case WAITS -> reportIfWaiting(topology);
         }
         if (role != SiteReport.Role.SERVES
                 && (role != SiteReport.Role.WAITS || isStuckInTransition(role))) {
@@ -235,7 +237,7 @@ public final class SiteEngine implements Engine {
         }
     }
 
-    private void gives(Journal open) {
+    private void continueHandover(Journal open) {
         Map<String, String> against = handover.continueHandover(open);
         if (!against.isEmpty()) {
             refusals.report(
@@ -270,7 +272,7 @@ public final class SiteEngine implements Engine {
         returned(topology(), snapshot);
     }
 
-    private void waits(Topology topology) {
+    private void reportIfWaiting(Topology topology) {
         if (isStuckInTransition(SiteReport.Role.WAITS)) {
             refusals.report(
                     topology.epoch(),

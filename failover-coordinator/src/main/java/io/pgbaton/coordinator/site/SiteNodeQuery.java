@@ -53,13 +53,13 @@ final class SiteNodeQuery {
         this.once = session.query(IDENTITY, timeout);
     }
 
-    SiteNodeState look() throws NodeException {
+    SiteNodeState readState() throws NodeException {
         List<Rows> answers =
                 session.query(noted ? List.of(STATE, BATON, Notes.ALL) : List.of(STATE), timeout);
         Rows state = answers.getFirst();
         if (!noted && state.isTrue(0, "noted")) {
             noted = true;
-            return look();
+            return readState();
         }
         String heartbeat = state.get(0, "heartbeat");
         return new SiteNodeState(

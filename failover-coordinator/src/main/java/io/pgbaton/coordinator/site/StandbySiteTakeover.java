@@ -265,7 +265,7 @@ final class StandbySiteTakeover {
         LOG.warnf("site switchover aborted cause=%s", why);
         site.journalStore()
                 .openJournal()
-                .ifPresent(open -> site.recovery().tellAborted(open, "given-up", why));
+                .ifPresent(open -> site.recovery().publishAborted(open, "given-up", why));
         SiteStore siteStore = site.journalStore().site();
         siteStore.deleteBatonWait();
         siteStore

@@ -151,7 +151,7 @@ final class InactiveSideWatch {
      * restarted repeatedly and appears to be reading.
      */
     private String walRetentionReason(MajorUpgrade upgrade, SideSlots slots) {
-        String complaints = complaints(upgrade, slots);
+        String complaints = applyErrors(upgrade, slots);
         complained = !complaints.isEmpty();
         if (timers.track("complaints", complaints.isEmpty() ? null : upgrade.id())
                         .compareTo(ERROR_THRESHOLD)
@@ -174,7 +174,7 @@ final class InactiveSideWatch {
                 : "";
     }
 
-    private String complaints(MajorUpgrade upgrade, SideSlots slots) {
+    private String applyErrors(MajorUpgrade upgrade, SideSlots slots) {
         try {
             return slots.readApplyErrors(
                     decider.dialer(),

@@ -233,7 +233,7 @@ public final class MajorUpgrades {
         } else if (waits.isEmpty()) {
             startTask(upgrade, "subscribe", () -> subscribed(upgrade, other));
         } else {
-            say(upgrade, waits);
+            recordProgress(upgrade, waits);
         }
     }
 
@@ -549,7 +549,7 @@ public final class MajorUpgrades {
                         });
     }
 
-    private void say(MajorUpgrade upgrade, String reported) {
+    private void recordProgress(MajorUpgrade upgrade, String reported) {
         if (!reported.equals(upgrade.answer())) {
             answer(upgrade.withState(upgrade.state(), reported));
         }

@@ -138,7 +138,7 @@ public final class VersionSwitchover {
             drain.awaitTransactions(writeHalt);
             times.recordStepEnd("calm", null);
             Journal journal = journalStore.succession().begin(planned, List.of());
-            context.tellStarted(journal, false);
+            context.publishStarted(journal, false);
             try {
                 writeHalt.prepare();
                 journal =

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.alerts;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.store.AppliedPool;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.alerts;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +8,7 @@ import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;

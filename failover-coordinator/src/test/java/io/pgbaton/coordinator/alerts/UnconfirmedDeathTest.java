@@ -107,7 +107,7 @@ class UnconfirmedDeathTest {
     }
 
     @Test
-    void shouldLeaveAConvictedPrimaryToTheVetoes() {
+    void shouldLeaveAFailedPrimaryToTheVetoes() {
         // Given
         dies();
 

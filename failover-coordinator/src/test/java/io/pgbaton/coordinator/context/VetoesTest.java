@@ -25,14 +25,14 @@ class VetoesTest {
     @Test
     void shouldAllowAFailoverIfNothingBlocksIt() {
         // Then
-        assertThat(standing(convicted(""), 0)).isEmpty();
+        assertThat(standing(declaredFailed(""), 0)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"manual", "advise"})
     void shouldReportWhatItWouldDoIfFailoverIsNotAutomatic(String mode) {
         // Given
-        DeciderFixture fixture = convicted("  failover: { mode: " + mode + " }\n");
+        DeciderFixture fixture = declaredFailed("  failover: { mode: " + mode + " }\n");
 
         // When
         Vetoes.Objection objection = standing(fixture, 0).orElseThrow();
@@ -49,7 +49,7 @@ class VetoesTest {
     @Test
     void shouldKeepTheHoldAfterAFailoverUntilItIsAcknowledged() {
         // Given
-        DeciderFixture fixture = convicted("");
+        DeciderFixture fixture = declaredFailed("");
         fixture.journalStore
                 .requests()
                 .hold(
@@ -73,7 +73,7 @@ class VetoesTest {
     @Test
     void shouldFreezeAutomationBeyondTheFleetsBudget() {
         // Given
-        DeciderFixture fixture = convicted("");
+        DeciderFixture fixture = declaredFailed("");
 
         // Then
         assertThat(standing(fixture, 2)).isEmpty();
@@ -94,7 +94,7 @@ class VetoesTest {
     @Test
     void shouldStayFrozenWhenTheWindowIsOver() {
         // Given
-        DeciderFixture fixture = convicted("");
+        DeciderFixture fixture = declaredFailed("");
         standing(fixture, 3);
 
         // When
@@ -107,7 +107,7 @@ class VetoesTest {
     @Test
     void shouldLiftTheFreezeWhenThePrimaryIsHealthy() {
         // Given
-        DeciderFixture fixture = convicted("");
+        DeciderFixture fixture = declaredFailed("");
         Vetoes vetoes = vetoes(fixture, 3);
         vetoes.firstVetoOrHold(
                 fixture.topology("pg1"),
@@ -125,7 +125,7 @@ class VetoesTest {
     @Test
     void shouldKeepAnOperatorsHoldWhenThePrimaryIsHealthy() {
         // Given
-        DeciderFixture fixture = convicted("");
+        DeciderFixture fixture = declaredFailed("");
         Hold theirs = new Hold(Hold.Kind.OPERATOR, "ann", "racks", DeciderFixture.NOW, null);
         fixture.journalStore.requests().hold(theirs);
 
@@ -139,7 +139,7 @@ class VetoesTest {
     @Test
     void shouldAlertOnceAndResolveWhenTheVetoEnds() {
         // Given
-        DeciderFixture fixture = convicted("");
+        DeciderFixture fixture = declaredFailed("");
         Topology topology = fixture.topology("pg1");
         Refusals refusals = new Refusals(fixture.context, fixture.journalStore);
         Refusals successors = new Refusals(fixture.context, fixture.journalStore);
@@ -165,7 +165,7 @@ class VetoesTest {
     @Test
     void shouldNotAlertIfNoCommandHelps() {
         // Given
-        DeciderFixture fixture = convicted("");
+        DeciderFixture fixture = declaredFailed("");
         Refusals refusals = new Refusals(fixture.context, fixture.journalStore);
 
         // When
@@ -202,7 +202,7 @@ class VetoesTest {
                 new AsyncDataLossEstimate());
     }
 
-    private static DeciderFixture convicted(String more) {
+    private static DeciderFixture declaredFailed(String more) {
         DeciderFixture fixture = new DeciderFixture(more);
         fixture.refuses("pg1");
         fixture.answers("pg2", DeciderFixture.cutOff());

@@ -42,38 +42,39 @@ class BrokenStorageTest {
             new BrokenStorage(decider.context, decider.journalStore, decider::nanos, Runnable::run);
 
     @Test
-    void shouldConvictOnlyWhileALastingErrorIsConfirmedByTheVoters() {
-        assertThat(convictedAfter(9)).isFalse();
-        assertThat(convictedAfter(10)).isTrue();
-        assertThat(storage.testOrConvict(FakeDecider.TOPOLOGY, new Verdict.Healthy())).isFalse();
-        assertThat(convictedAfter(10)).as("an earlier confirmation").isFalse();
+    void shouldDeclareFailedOnlyWhileALastingErrorIsConfirmedByTheVoters() {
+        assertThat(isDeclaredFailedAfter(9)).isFalse();
+        assertThat(isDeclaredFailedAfter(10)).isTrue();
+        assertThat(storage.testOrDeclareFailed(FakeDecider.TOPOLOGY, new Verdict.Healthy()))
+                .isFalse();
+        assertThat(isDeclaredFailedAfter(10)).as("an earlier confirmation").isFalse();
     }
 
     @Test
-    void shouldNotConvictIfTheVotersCanLogIn() {
+    void shouldNotDeclareFailedIfTheVotersCanLogIn() {
         // Given
         fails = (_, _) -> false;
 
         // Then
-        assertThat(convictedAfter(60)).isFalse();
+        assertThat(isDeclaredFailedAfter(60)).isFalse();
     }
 
     @Test
-    void shouldNotConvictIfEveryNodeGivesTheError() {
+    void shouldNotDeclareFailedIfEveryNodeGivesTheError() {
         // Given
         fails = (_, _) -> true;
 
         // Then
-        assertThat(convictedAfter(60)).isFalse();
+        assertThat(isDeclaredFailedAfter(60)).isFalse();
     }
 
     @Test
-    void shouldNotConvictIfTheVotersGetAnotherError() {
+    void shouldNotDeclareFailedIfTheVotersGetAnotherError() {
         // Given
         error = "FATAL:  password authentication failed";
 
         // Then
-        assertThat(convictedAfter(60)).isFalse();
+        assertThat(isDeclaredFailedAfter(60)).isFalse();
     }
 
     @Test
@@ -83,17 +84,17 @@ class BrokenStorageTest {
         fails = atPrimary.and((from, _) -> from.equals("pg1"));
 
         // When
-        boolean byOne = convictedAfter(60);
+        boolean byOne = isDeclaredFailedAfter(60);
         fails = atPrimary;
         decider.pass(Duration.ofSeconds(10));
 
         // Then
         assertThat(byOne).isFalse();
-        assertThat(convictedAfter(70)).isTrue();
+        assertThat(isDeclaredFailedAfter(70)).isTrue();
     }
 
-    private boolean convictedAfter(int seconds) {
-        return storage.testOrConvict(
+    private boolean isDeclaredFailedAfter(int seconds) {
+        return storage.testOrDeclareFailed(
                 FakeDecider.TOPOLOGY,
                 new Verdict.NoLogins(
                         MESSAGE, new StorageError(MESSAGE, Duration.ofSeconds(seconds))));

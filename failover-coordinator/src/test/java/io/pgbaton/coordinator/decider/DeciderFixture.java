@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.decider;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.QuorumRule;
@@ -16,6 +15,7 @@ import io.pgbaton.coordinator.adapter.PoolFeed;
 import io.pgbaton.coordinator.context.AlertRouter;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.domain.evidence.AgedObservation;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.verdict.Judge;

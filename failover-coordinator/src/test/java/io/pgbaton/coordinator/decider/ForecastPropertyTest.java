@@ -112,7 +112,7 @@ class ForecastPropertyTest {
         Topology topology = dead.topology("pg1");
         Judgement judgement = dead.judgement(topology);
         boolean replaced =
-                judgement.verdict().convicts()
+                judgement.verdict().allowsFailover()
                         && vetoes(dead)
                                 .firstVetoOrHold(
                                         topology, judgement, dead.evidence(), Duration.ofDays(1))
@@ -171,7 +171,7 @@ class ForecastPropertyTest {
     @Example
     void shouldPredictThatWritesWaitAfterTheLastStandbyIsPromoted() {
         // When, Then
-        assertThat(afterShrink("").told())
+        assertThat(afterShrink("").asSentence())
                 .isEqualTo(
                         "If pg1 is lost, writes wait until it is back; after 10m, pg2 takes over, but writes then wait until another node is back as its standby.");
         assertThat(afterShrink("").harm()).isTrue();
@@ -189,7 +189,7 @@ class ForecastPropertyTest {
                         alive.evidence(),
                         ComponentStatus.UNKNOWN,
                         Set.of("pg2"))
-                .outlook(_ -> new Forecast.Succession.Of(List.of("pg2")))
+                .predict(_ -> new Forecast.Succession.Of(List.of("pg2")))
                 .losses()
                 .getFirst();
     }
@@ -204,7 +204,7 @@ class ForecastPropertyTest {
                         alive.evidence(),
                         ComponentStatus.UNKNOWN,
                         cluster.following())
-                .outlook(then -> vetoes.succession(topology, then));
+                .predict(then -> vetoes.succession(topology, then));
     }
 
     private static Vetoes vetoes(DeciderFixture fixture) {

@@ -69,7 +69,7 @@ class NextStepTest {
     }
 
     @Test
-    void shouldReplaceOnlyAConvictedPrimary() {
+    void shouldReplaceOnlyAFailedPrimary() {
         // Given
         Topology topology = fixture.topology("pg1");
 
@@ -172,7 +172,7 @@ class NextStepTest {
     private NextStep next(
             @Nullable Journal open,
             Duration inVain,
-            boolean convicted,
+            boolean declaredFailed,
             Topology topology,
             EpochRecord... epochs) {
         return NextStep.of(
@@ -184,7 +184,7 @@ class NextStepTest {
                         inVain,
                         promoting,
                         fixture.evidence(),
-                        convicted));
+                        declaredFailed));
     }
 
     private Optional<String> givenUp(Journal open, Duration inVain, EpochRecord... epochs) {

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.decider;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +24,7 @@ import io.pgbaton.coordinator.adapter.PoolFeed;
 import io.pgbaton.coordinator.adapter.SeenCluster;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.Epochs;
 import io.pgbaton.coordinator.journal.JournalStore;
@@ -129,7 +129,7 @@ class StreamingEngineTest {
     }
 
     @Test
-    void shouldRecoverIfThePrimaryIsConvictedAndItsVotersAreReachable() {
+    void shouldRecoverIfThePrimaryIsDeclaredFailedAndItsVotersAreReachable() {
         // Given
         Topology topology = waitingFor(1);
         primaryDies();

@@ -46,31 +46,32 @@ class StuckPrimaryTest {
                 Set.of());
     }
 
-    private boolean convicted(long lastedMillis) {
-        return stuck.redialOrConvict(FakeDecider.TOPOLOGY, judgement(lastedMillis), () -> true);
+    private boolean declaredFailed(long lastedMillis) {
+        return stuck.redialOrDeclareFailed(
+                FakeDecider.TOPOLOGY, judgement(lastedMillis), () -> true);
     }
 
     @Test
     void shouldMakeOnlyItsVotersReconnect() {
         // When
-        boolean convicted = convicted(3_000);
+        boolean declaredFailed = declaredFailed(3_000);
 
         // Then
-        assertThat(convicted).isFalse();
+        assertThat(declaredFailed).isFalse();
         await().untilAsserted(() -> assertThat(dialled).containsExactlyInAnyOrder("pg1", "pg3"));
     }
 
     @Test
     void shouldLeaveTheVotersOfAHealthyPrimaryAlone() {
         // When
-        boolean convicted =
-                stuck.redialOrConvict(
+        boolean declaredFailed =
+                stuck.redialOrDeclareFailed(
                         FakeDecider.TOPOLOGY,
                         Judgements.of(new Verdict.Healthy(), "answers"),
                         () -> true);
 
         // Then
-        assertThat(convicted).isFalse();
+        assertThat(declaredFailed).isFalse();
         assertThat(dialled).isEmpty();
     }
 
@@ -93,7 +94,7 @@ class StuckPrimaryTest {
                         Set.of());
 
         // When
-        stuck.redialOrConvict(FakeDecider.TOPOLOGY, shut, () -> replaceable);
+        stuck.redialOrDeclareFailed(FakeDecider.TOPOLOGY, shut, () -> replaceable);
 
         // Then
         if (replaceable) {
@@ -106,14 +107,14 @@ class StuckPrimaryTest {
     @Test
     void shouldRefuseIfTheVotersDoNotComply() {
         // Given
-        convicted(3_000);
+        declaredFailed(3_000);
         await().untilAsserted(() -> assertThat(dialled).hasSize(2));
 
         // When
         await().until(
                         () -> {
                             decider.pass(Duration.ofSeconds(4));
-                            return convicted(600_000) || !decider.reported.isEmpty();
+                            return declaredFailed(600_000) || !decider.reported.isEmpty();
                         });
 
         // Then

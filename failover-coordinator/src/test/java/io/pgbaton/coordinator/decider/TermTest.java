@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.decider;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +21,7 @@ import io.pgbaton.coordinator.adapter.EvidenceFeed;
 import io.pgbaton.coordinator.adapter.PoolFeed;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.TopologyChanged;

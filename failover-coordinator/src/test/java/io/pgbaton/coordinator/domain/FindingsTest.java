@@ -224,7 +224,7 @@ class FindingsTest {
                                 seen.evidence(),
                                 twoVotersAndALearner,
                                 Set.of("pg2", "pg3"))
-                        .outlook(evidence -> new Forecast.Succession.Of(List.of("pg2")));
+                        .predict(evidence -> new Forecast.Succession.Of(List.of("pg2")));
 
         // Then
         assertThat(forecast.losses())

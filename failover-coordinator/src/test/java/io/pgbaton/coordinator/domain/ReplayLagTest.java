@@ -104,7 +104,7 @@ class ReplayLagTest {
                         Set.of("pg2", "pg3"));
 
         // Then
-        assertThat(forecast.outlook(_ -> new Forecast.Succession.Of(List.of("pg2"))).losses())
+        assertThat(forecast.predict(_ -> new Forecast.Succession.Of(List.of("pg2"))).losses())
                 .filteredOn(loss -> loss.part().equals("pg1"))
                 .singleElement()
                 .satisfies(

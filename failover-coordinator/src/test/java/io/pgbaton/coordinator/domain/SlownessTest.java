@@ -40,7 +40,7 @@ class SlownessTest {
         seen.silent("pg1", 9000, ALL).cutOff("pg2", "pg3");
 
         // When, Then
-        assertThat(verdict(VOTERS).convicts()).isFalse();
+        assertThat(verdict(VOTERS).allowsFailover()).isFalse();
         assertThat(verdict(Set.of())).isEqualTo(new Verdict.Silent());
     }
 
@@ -71,7 +71,7 @@ class SlownessTest {
         seen.silent("pg1", 9000, ALL).cutOff("pg2", "pg3").latency("pg3", 1500);
 
         // When, Then
-        assertThat(verdict(Set.of()).convicts()).isFalse();
+        assertThat(verdict(Set.of()).allowsFailover()).isFalse();
     }
 
     /**
@@ -118,8 +118,8 @@ class SlownessTest {
      */
     @ParameterizedTest
     @CsvSource({"true, 5000, false", "true, 2000, true", "false, 5000, true"})
-    void shouldConvictAsStuckOnlyIfACommitOrTheVotersConfirmItAfterTheRedial(
-            boolean reconnected, long sinceTimeout, boolean convicted) {
+    void shouldDeclareFailedAsStuckOnlyIfACommitOrTheVotersConfirmItAfterTheRedial(
+            boolean reconnected, long sinceTimeout, boolean declaredFailed) {
         // Given
         seen.answered("pg1", ALL);
         for (String vantage : ALL) {
@@ -136,8 +136,10 @@ class SlownessTest {
         Duration silence = SPEC.failover().silence();
 
         // When, Then
-        assertThat(done.convicts(verdict(Set.of()), TOPOLOGY.rules(), silence, silence.toNanos()))
-                .isEqualTo(convicted);
+        assertThat(
+                        done.provesFailure(
+                                verdict(Set.of()), TOPOLOGY.rules(), silence, silence.toNanos()))
+                .isEqualTo(declaredFailed);
     }
 
     @Test
@@ -150,7 +152,7 @@ class SlownessTest {
         seen.state("pg3", EvidenceBuilder.standby("streaming", 10L), "b");
 
         // When, Then
-        assertThat(verdict(Set.of()).convicts()).isFalse();
+        assertThat(verdict(Set.of()).allowsFailover()).isFalse();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
@@ -9,6 +8,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.connect.node.FakeSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;

@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.decider.FakeDecider;
 import io.pgbaton.coordinator.domain.evidence.AgedObservation;
 import io.pgbaton.coordinator.domain.evidence.Evidence;

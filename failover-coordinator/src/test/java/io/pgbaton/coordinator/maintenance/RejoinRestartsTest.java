@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import static io.pgbaton.coordinator.decider.DeciderFixture.seen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -17,7 +16,7 @@ import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.AlertRouter;
-import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;

@@ -1,7 +1,5 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.coordinator.context.TestContexts;
-import io.pgbaton.coordinator.context.RoutineLogins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +7,8 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
+import io.pgbaton.coordinator.context.RoutineLogins;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.FakeNodes;
@@ -30,7 +30,8 @@ class StrayPrimaryTest {
                 fixture.decider(
                         new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 1, Optional::empty));
         RecoveryContext context = fixture.alerting();
-        ReadinessWatch readiness = new ReadinessWatch(context, System::nanoTime, new RoutineLogins(() -> 0));
+        ReadinessWatch readiness =
+                new ReadinessWatch(context, System::nanoTime, new RoutineLogins(() -> 0));
 
         // When
         try (StreamingMaintenance maintenance =
@@ -76,7 +77,10 @@ class StrayPrimaryTest {
         // When
         try (StreamingMaintenance maintenance =
                 new StreamingMaintenance(
-                        decider, context, new ReadinessWatch(context, System::nanoTime, new RoutineLogins(() -> 0)))) {
+                        decider,
+                        context,
+                        new ReadinessWatch(
+                                context, System::nanoTime, new RoutineLogins(() -> 0)))) {
             maintenance.fence(new Promise(new Epoch(4), fixture.journalStore.token()), "pg2");
         }
 

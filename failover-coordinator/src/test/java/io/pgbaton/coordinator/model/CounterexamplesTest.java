@@ -284,9 +284,9 @@ class CounterexamplesTest {
         RecoveryWithoutFaults.End with = on.healed("v", "x");
 
         // Then
-        assertThat(without.world().violation).as(off.told()).contains("on different lines");
-        assertThat(with.world().violation).as(on.told()).isNull();
-        assertThat(with.serves()).as(on.told() + with.steps()).isTrue();
+        assertThat(without.world().violation).as(off.description()).contains("on different lines");
+        assertThat(with.world().violation).as(on.description()).isNull();
+        assertThat(with.serves()).as(on.description() + with.steps()).isTrue();
     }
 
     /** V14: p was replaced, and comes back while etcd and the other nodes are unreachable. */
@@ -327,9 +327,9 @@ class CounterexamplesTest {
         scenario.event(Move.Event.COMMITS, "p").run();
 
         // Then
-        assertThat(started).as(scenario.told()).isTrue();
-        assertThat(scenario.violation()).as(scenario.told()).isEmpty();
-        assertThat(scenario.healed().serves()).as(scenario.told()).isTrue();
+        assertThat(started).as(scenario.description()).isTrue();
+        assertThat(scenario.violation()).as(scenario.description()).isEmpty();
+        assertThat(scenario.healed().serves()).as(scenario.description()).isTrue();
     }
 
     private static Scenario twoLostCandidates(WorldSetup setup) {
@@ -429,9 +429,9 @@ class CounterexamplesTest {
         steps.accept(on);
 
         // Then
-        assertThat(off.violation()).as(off.told()).isNotEmpty();
-        assertThat(first.violation()).as(first.told()).isEmpty();
-        assertThat(on.violation()).as(on.told()).isEmpty();
-        assertThat(on.healed().serves()).as(on.told()).isTrue();
+        assertThat(off.violation()).as(off.description()).isNotEmpty();
+        assertThat(first.violation()).as(first.description()).isEmpty();
+        assertThat(on.violation()).as(on.description()).isEmpty();
+        assertThat(on.healed().serves()).as(on.description()).isTrue();
     }
 }

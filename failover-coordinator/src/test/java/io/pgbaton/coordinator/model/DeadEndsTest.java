@@ -295,8 +295,8 @@ class DeadEndsTest {
         lostWithHigherLimit(on);
 
         // Then
-        assertThat(off.violation()).as(off.told()).contains("shuts down");
-        assertThat(on.violation()).as(on.told()).isEmpty();
+        assertThat(off.violation()).as(off.description()).contains("shuts down");
+        assertThat(on.violation()).as(on.description()).isEmpty();
     }
 
     /** H10: only v was restarted with the higher limit. w has the same WAL, and v can follow it. */
@@ -310,7 +310,9 @@ class DeadEndsTest {
         scenario.event(Move.Event.KILLED, "p").begin(Task.What.RECOVER, "").run();
 
         // Then
-        assertThat(scenario.world().etcd.topology().primary()).as(scenario.told()).isEqualTo("w");
+        assertThat(scenario.world().etcd.topology().primary())
+                .as(scenario.description())
+                .isEqualTo("w");
     }
 
     private static void lostWithHigherLimit(Scenario scenario) {
@@ -361,7 +363,8 @@ class DeadEndsTest {
 
     private static void assertHealed(Scenario scenario, boolean serves, String... lost) {
         RecoveryWithoutFaults.End end = scenario.healed(lost);
-        String reported = scenario.told() + String.join("\n", end.steps()) + "\n" + end.world();
+        String reported =
+                scenario.description() + String.join("\n", end.steps()) + "\n" + end.world();
         assertThat(end.serves()).as(reported).isEqualTo(serves);
         assertThat(end.world().violation).as(reported).isNull();
     }

@@ -47,7 +47,7 @@ final class Explorer {
             long runs,
             double seconds) {
 
-        String told() {
+        String description() {
             StringBuilder text = new StringBuilder();
             text.append(
                     "%d worlds, %d moves, %d courses, %d runs, %.1f s%s%n"

@@ -37,7 +37,8 @@ class FormerPrimaryTest {
 
         // Then
         RecoveryWithoutFaults.End end = scenario.healed("v");
-        String reported = scenario.told() + String.join("\n", end.steps()) + "\n" + end.world();
+        String reported =
+                scenario.description() + String.join("\n", end.steps()) + "\n" + end.world();
         assertThat(end.world().violation).as(reported).isNull();
         assertThat(end.serves()).as(reported).isTrue();
     }
@@ -65,8 +66,8 @@ class FormerPrimaryTest {
         assertThat(ends)
                 .allSatisfy(
                         end -> {
-                            assertThat(end.violation()).as(end.told()).isNull();
-                            assertThat(end.serves()).as(end.told()).isTrue();
+                            assertThat(end.violation()).as(end.description()).isNull();
+                            assertThat(end.serves()).as(end.description()).isTrue();
                         });
     }
 
@@ -78,7 +79,7 @@ class FormerPrimaryTest {
         scenario.begin(Task.What.ABANDON, "").run();
         scenario.event(Move.Event.PREPARED, "p").block("TOPOLOGY");
         scenario.begin(Task.What.RESUME, "").run();
-        assertThat(scenario.world().nodes[0].log.markedIn(3)).as(scenario.told()).isTrue();
+        assertThat(scenario.world().nodes[0].log.markedIn(3)).as(scenario.description()).isTrue();
         return scenario;
     }
 }

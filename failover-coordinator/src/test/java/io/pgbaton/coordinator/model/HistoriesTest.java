@@ -63,7 +63,7 @@ class HistoriesTest {
             ModelHistory.End end = ModelHistory.of(start, seed, MOVES);
             if (end.violation() != null || !end.serves()) {
                 next.set(SEED + HISTORIES);
-                return "-Dmodel.seed=%d: %s".formatted(seed, end.told());
+                return "-Dmodel.seed=%d: %s".formatted(seed, end.description());
             }
             healed.incrementAndGet();
             start.cluster.book.end();

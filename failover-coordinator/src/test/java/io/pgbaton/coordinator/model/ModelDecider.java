@@ -243,7 +243,7 @@ final class ModelDecider {
                                 evidence,
                                 Judge.judge(world.cluster.spec, topology, evidence)
                                         .verdict()
-                                        .convicts()));
+                                        .allowsFailover()));
         return switch (next) {
             case NextStep.Resume r -> goesOn(world, Task.What.RESUME);
             case NextStep.Abandon(Journal open, String why) ->

@@ -33,10 +33,12 @@ final class ModelDepth {
 
     /** Asserts that a search found no violation, and that it finished if this run requires that. */
     static void assertSafe(SearchConfiguration size, Explorer.Found found) {
-        System.out.println(size + ": " + found.told());
-        assertThat(found.violation()).as(found.told()).isNull();
+        System.out.println(size + ": " + found.description());
+        assertThat(found.violation()).as(found.description()).isNull();
         if (COMPLETE) {
-            assertThat(found.complete()).as("all states were visited: " + found.told()).isTrue();
+            assertThat(found.complete())
+                    .as("all states were visited: " + found.description())
+                    .isTrue();
         }
     }
 }

@@ -41,7 +41,7 @@ final class ModelHistory {
             World world,
             List<Object> healing) {
 
-        String told() {
+        String description() {
             StringBuilder text = new StringBuilder();
             text.append(violation == null ? "it cannot become healthy again" : violation);
             text.append('\n');

@@ -34,7 +34,7 @@ class PastTheForkTest {
 
         // Then
         RecoveryWithoutFaults.End end = scenario.healed();
-        assertThat(end.serves()).as(scenario.told()).isTrue();
-        assertThat(end.allFollow()).as(scenario.told()).isTrue();
+        assertThat(end.serves()).as(scenario.description()).isTrue();
+        assertThat(end.allFollow()).as(scenario.description()).isTrue();
     }
 }

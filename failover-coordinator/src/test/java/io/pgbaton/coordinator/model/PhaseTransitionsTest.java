@@ -130,7 +130,7 @@ class PhaseTransitionsTest {
 
     private void goesOn(Scenario scenario) {
         watched(scenario, w -> false);
-        assertThat(scenario.violation()).as(scenario.told()).isEmpty();
+        assertThat(scenario.violation()).as(scenario.description()).isEmpty();
     }
 
     private Scenario watched(Scenario scenario, Predicate<World> until) {

@@ -161,7 +161,7 @@ final class Scenario {
                 return this;
             }
         }
-        assertThat(world.violation).as("goes on for ever\n" + told()).isNotNull();
+        assertThat(world.violation).as("goes on for ever\n" + description()).isNotNull();
         return this;
     }
 
@@ -212,7 +212,7 @@ final class Scenario {
                 world, Set.copyOf(List.of(lost).stream().map(this::index).toList()));
     }
 
-    String told() {
+    String description() {
         return String.join("\n", steps) + "\n" + world;
     }
 

@@ -136,12 +136,12 @@ class SiteCounterexamplesTest {
     private static void comesBack(Fix fix, Function<Scenario, Scenario> history, String serving) {
         WorldSetup setup = WorldSetup.twoSites(3);
         Scenario without = history.apply(Scenario.in(setup.without(fix)));
-        assertThat(without.violation()).as(without.told()).contains(LOST);
+        assertThat(without.violation()).as(without.description()).contains(LOST);
 
         Scenario with = history.apply(Scenario.in(setup));
         RecoveryWithoutFaults.End end = with.healed();
-        assertThat(with.violation()).as(with.told()).isEmpty();
-        assertThat(end.allFollow()).as(with.told() + end.steps() + end.world()).isTrue();
+        assertThat(with.violation()).as(with.description()).isEmpty();
+        assertThat(end.allFollow()).as(with.description() + end.steps() + end.world()).isTrue();
         assertThat(end.world().cluster.site).isEqualTo(serving);
     }
 }

@@ -42,7 +42,7 @@ class SiteHistoriesTest {
             // Then
             long played = seed;
             assertThat(end.violation() == null && (end.whole() || end.needsAPerson()))
-                    .as(() -> "-Dmodel.seed=%d: %s".formatted(played, end.told()))
+                    .as(() -> "-Dmodel.seed=%d: %s".formatted(played, end.description()))
                     .isTrue();
             ends.merge(kind(end), 1, Integer::sum);
             cluster.book.end();

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.model;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Promise;
@@ -14,6 +13,7 @@ import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.domain.DrainPlan;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.JournalStore;

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.patroni;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +13,7 @@ import io.pgbaton.coordinator.adapter.EvidenceFeed;
 import io.pgbaton.coordinator.adapter.PoolFeed;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.journal.Epochs;
 import io.pgbaton.coordinator.recovery.RecoveryContext;

@@ -109,7 +109,7 @@ class PatroniFitnessTest {
         // Then
         assertThat(next)
                 .isInstanceOfSatisfying(
-                        Forecast.Succession.Nobody.class,
+                        Forecast.Succession.NoSuccessor.class,
                         nobody -> assertThat(nobody.why()).endsWith("patronictl list shop"));
     }
 
@@ -124,7 +124,7 @@ class PatroniFitnessTest {
         // Then
         assertThat(next)
                 .isInstanceOfSatisfying(
-                        Forecast.Succession.Nobody.class,
+                        Forecast.Succession.NoSuccessor.class,
                         nobody -> assertThat(nobody.why()).endsWith("patronictl resume shop"));
     }
 

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.patroni;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -17,6 +16,7 @@ import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.FakeSession;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.Rows;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.journal.Epochs;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.patroni.PatroniRecovery.Found;
@@ -101,7 +101,7 @@ class PatroniRecoveryTest {
     }
 
     private static String why(Found found) {
-        return found instanceof Found.Nobody(String why) ? why : "somebody is found";
+        return found instanceof Found.NoPrimary(String why) ? why : "somebody is found";
     }
 
     /** Checks Patroni's keys once, without waiting for a leader. */

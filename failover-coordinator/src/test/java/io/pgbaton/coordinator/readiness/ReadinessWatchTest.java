@@ -1,13 +1,13 @@
 package io.pgbaton.coordinator.readiness;
 
-import io.pgbaton.coordinator.context.TestContexts;
-import io.pgbaton.coordinator.context.RoutineLogins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.context.RoutineLogins;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -27,7 +27,8 @@ class ReadinessWatchTest {
     private final DeciderFixture fixture = new DeciderFixture("");
     private NodeException.Kind failure = NodeException.Kind.REJECTED;
     private long nanos;
-    private final ReadinessWatch watch = new ReadinessWatch(context(), () -> nanos, new RoutineLogins(() -> 0));
+    private final ReadinessWatch watch =
+            new ReadinessWatch(context(), () -> nanos, new RoutineLogins(() -> 0));
 
     @Test
     void shouldNotForecastThatANodeIsReadyBeforeTheFirstCheck() {

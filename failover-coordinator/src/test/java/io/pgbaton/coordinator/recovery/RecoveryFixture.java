@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -12,6 +11,7 @@ import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.StepGuard;
+import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.events.Event;
 import java.time.Clock;

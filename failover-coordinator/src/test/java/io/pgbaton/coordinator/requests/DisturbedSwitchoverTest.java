@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.requests;
 
-import io.pgbaton.coordinator.context.RoutineLogins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Hold;
@@ -10,6 +9,7 @@ import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest.State;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.decider.WritelessPrimary;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
@@ -32,7 +32,8 @@ class DisturbedSwitchoverTest {
                     (address, login, timeout) -> {
                         throw new NodeException(NodeException.Kind.SILENT, null, "no answer");
                     });
-    private final ReadinessWatch readiness = new ReadinessWatch(context, () -> 0, new RoutineLogins(() -> 0));
+    private final ReadinessWatch readiness =
+            new ReadinessWatch(context, () -> 0, new RoutineLogins(() -> 0));
     private long nanos;
     private final Switchovers switchovers =
             new Switchovers(

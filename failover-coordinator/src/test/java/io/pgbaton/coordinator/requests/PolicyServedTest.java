@@ -1,12 +1,12 @@
 package io.pgbaton.coordinator.requests;
 
-import io.pgbaton.coordinator.context.RoutineLogins;
 import static io.pgbaton.coordinator.decider.WritelessPrimary.FULL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest.State;
+import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.decider.WritelessPrimary;
 import io.pgbaton.coordinator.domain.verdict.Verdict;

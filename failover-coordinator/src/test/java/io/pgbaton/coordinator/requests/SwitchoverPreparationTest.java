@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.requests;
 
-import io.pgbaton.coordinator.context.RoutineLogins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +11,7 @@ import io.pgbaton.cluster.domain.request.SwitchoverRequest.State;
 import io.pgbaton.connect.node.FakeSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
+import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.decider.WritelessPrimary;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
@@ -45,7 +45,8 @@ class SwitchoverPreparationTest {
     private final CompletableFuture<Boolean> checkpointDone = new CompletableFuture<>();
     private final RecoveryContext context =
             fixture.context.withDialer((address, login, timeout) -> new Node(address.host()));
-    private final ReadinessWatch readiness = new ReadinessWatch(fixture.context, () -> 0, new RoutineLogins(() -> 0));
+    private final ReadinessWatch readiness =
+            new ReadinessWatch(fixture.context, () -> 0, new RoutineLogins(() -> 0));
     private long nanos;
     private final Switchovers switchovers =
             new Switchovers(

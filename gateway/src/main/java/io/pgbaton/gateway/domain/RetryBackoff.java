@@ -20,7 +20,7 @@ public final class RetryBackoff {
 
     private record Wait(Duration length, Instant until) {
 
-        Wait again(Instant now) {
+        Wait afterFailure(Instant now) {
             Duration next = length.isZero() ? FIRST : length.multipliedBy(2);
             Duration capped = next.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : next;
             return new Wait(capped, now.plus(capped));
@@ -58,14 +58,15 @@ public final class RetryBackoff {
      * @param least the minimum delay that the receiver requested
      */
     public void recordFailure(Instant now, Duration least) {
-        Wait next = all.again(now);
+        Wait next = all.afterFailure(now);
         Instant asked = now.plus(least);
         all = asked.isAfter(next.until()) ? new Wait(next.length(), asked) : next;
     }
 
     /** Delays only this message, which the receiver rejected. */
     public void recordRejection(Message message, Instant now) {
-        refused.merge(message.id(), NONE.again(now), (known, first) -> known.again(now));
+        refused.merge(
+                message.id(), NONE.afterFailure(now), (known, first) -> known.afterFailure(now));
     }
 
     private Instant until(Message message) {

@@ -69,10 +69,10 @@ public final class ClusterMetrics implements AutoCloseable {
         this.statuses = statuses;
         this.storeAnswers = storeAnswers;
         meters.gauge("pgbaton.store.answers", this, self -> number(storeAnswers.getAsBoolean()));
-        add(meters, "cluster.writable", s -> one(s, number(Headline.writable(s))));
-        add(meters, "cluster.decided", s -> one(s, number(s.decider() != null)));
-        add(meters, "cluster.held", s -> one(s, number(s.hold() != null)));
-        add(meters, "cluster.degraded", s -> one(s, number(s.degraded())));
+        add(meters, "cluster.writable", s -> singleRow(s, number(Headline.writable(s))));
+        add(meters, "cluster.decided", s -> singleRow(s, number(s.decider() != null)));
+        add(meters, "cluster.held", s -> singleRow(s, number(s.hold() != null)));
+        add(meters, "cluster.degraded", s -> singleRow(s, number(s.degraded())));
         add(
                 meters,
                 "cluster.epoch",
@@ -86,9 +86,9 @@ public final class ClusterMetrics implements AutoCloseable {
                 "cluster.failover.possible",
                 s ->
                         Optional.ofNullable(s.outlook()).stream()
-                                .flatMap(o -> one(s, failoverPossible(o))));
+                                .flatMap(o -> singleRow(s, failoverPossible(o))));
         addForAllClusters(meters, "alert", s -> s.alerts().stream().map(alert -> row(s, alert)));
-        add(meters, "node.up", s -> s.nodes().stream().map(n -> up(s, n)));
+        add(meters, "node.up", s -> s.nodes().stream().map(n -> nodeUpRow(s, n)));
         add(
                 meters,
                 "standby.lag.bytes",
@@ -188,7 +188,7 @@ public final class ClusterMetrics implements AutoCloseable {
         }
     }
 
-    private static Stream<Row<?>> one(ClusterStatus status, int value) {
+    private static Stream<Row<?>> singleRow(ClusterStatus status, int value) {
         return Stream.of(Row.of(tags(status), value));
     }
 
@@ -222,7 +222,7 @@ public final class ClusterMetrics implements AutoCloseable {
                 1);
     }
 
-    private static Row<?> up(ClusterStatus status, NodeLine node) {
+    private static Row<?> nodeUpRow(ClusterStatus status, NodeLine node) {
         return Row.of(tags(status, "node", node.node()), number(!Headline.isDownOrUnknown(node)));
     }
 

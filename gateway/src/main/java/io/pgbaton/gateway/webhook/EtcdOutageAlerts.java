@@ -154,7 +154,7 @@ public final class EtcdOutageAlerts implements AutoCloseable {
         if (own != null) {
             put(firing, receiver, own);
         } else if (since != null && !clock.instant().isBefore(since.plus(TIMEOUT))) {
-            put(firing, receiver, away(since));
+            put(firing, receiver, outageAlert(since));
         }
         return firing;
     }
@@ -186,7 +186,7 @@ public final class EtcdOutageAlerts implements AutoCloseable {
         }
     }
 
-    private FiringAlert away(Instant since) {
+    private FiringAlert outageAlert(Instant since) {
         return new FiringAlert(
                 "etcd",
                 AlertKind.ETCD_AWAY.label(),

@@ -64,7 +64,7 @@ public final class HttpPost implements Post, AutoCloseable {
         try {
             ServerAddress url = url(receiver);
             return gone.contains(url) && !message.testAlert()
-                    ? gone(url, receiver)
+                    ? goneFailure(url, receiver)
                     : post(
                             receiver,
                             url,
@@ -132,7 +132,7 @@ public final class HttpPost implements Post, AutoCloseable {
         return file == null ? "urlFile" : file.toString();
     }
 
-    private Answer gone(ServerAddress url, ReceiverSpec receiver) {
+    private Answer goneFailure(ServerAddress url, ReceiverSpec receiver) {
         return new Answer.Failed(
                 "%s no longer accepts messages (HTTP status %d), so none are sent; put another URL in %s, or run: pgbaton receivers remove %s"
                         .formatted(url.host(), GONE, urlSource(receiver), receiver.name()));
@@ -144,7 +144,7 @@ public final class HttpPost implements Post, AutoCloseable {
         boolean forEver = receiver.format() == ReceiverSpec.Format.CLOUDEVENTS;
         if (forEver && response.statusCode() == GONE) {
             gone.add(url);
-            return gone(url, receiver);
+            return goneFailure(url, receiver);
         }
         gone.remove(url);
         Answer answer = judged(response.statusCode(), url.host(), receiver);

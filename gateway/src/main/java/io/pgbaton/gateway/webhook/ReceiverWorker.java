@@ -115,7 +115,7 @@ final class ReceiverWorker implements AutoCloseable {
                     Backlog.of(receiver, alerts.apply(reported), reported, this::forgotten);
             Optional<Message> due = backoff.nextDue(backlog, clock.instant());
             if (due.isPresent()) {
-                tell(due.get(), reported);
+                sendMessage(due.get(), reported);
             } else {
                 Duration pause = backoff.timeUntilNext(backlog, clock.instant()).orElse(SLOW_TIMER);
                 boolean woken = wake.tryAcquire(pause.toMillis() + 1, TimeUnit.MILLISECONDS);
@@ -130,7 +130,7 @@ final class ReceiverWorker implements AutoCloseable {
                 && !clock.instant().isBefore(last.plus(REPEATED));
     }
 
-    private void tell(Message message, Map<String, FiringAlert> reported)
+    private void sendMessage(Message message, Map<String, FiringAlert> reported)
             throws InterruptedException {
         Post.Answer answer = post.send(receiver, message);
         if (Thread.interrupted()) {

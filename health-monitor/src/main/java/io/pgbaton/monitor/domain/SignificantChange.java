@@ -35,7 +35,7 @@ public final class SignificantChange {
                 && (before.state() == null
                         || now.state() == null
                         || heartbeat(before) != heartbeat(now)
-                        || hears(before.state()) != hears(now.state())
+                        || isReceiving(before.state()) != isReceiving(now.state())
                         || !withoutProgress(before.state()).equals(withoutProgress(now.state())));
     }
 
@@ -66,7 +66,7 @@ public final class SignificantChange {
         return logins == null ? null : logins.outcome();
     }
 
-    private static boolean hears(NodeState state) {
+    private static boolean isReceiving(NodeState state) {
         Receiver receiver = state.receiver();
         Long age = receiver == null ? null : receiver.lastMessageAgeMillis();
         return age != null && age <= CUT_OFF_MILLIS;

@@ -117,12 +117,12 @@ final class Assessment {
     }
 
     private boolean isFit(Server standby, Readiness readiness) {
-        Optional<StandbyFitness.Hindrance> found =
+        Optional<StandbyFitness.Blocker> found =
                 StandbyFitness.promotionBlocker(standby, readiness);
-        found.map(StandbyFitness.Hindrance::what)
+        found.map(StandbyFitness.Blocker::what)
                 .or(() -> manager.exclusionReason(standby))
                 .ifPresent(what -> blockers.put(standby.name(), what));
-        found.filter(blocker -> blocker.cure() != null)
+        found.filter(blocker -> blocker.remedy() != null)
                 .ifPresent(
                         blocker ->
                                 notes.add(
@@ -131,7 +131,7 @@ final class Assessment {
                                                 "cannot take over immediately, because it "
                                                         + blocker.what()
                                                         + ": "
-                                                        + blocker.cure())));
+                                                        + blocker.remedy())));
         return found.isEmpty();
     }
 

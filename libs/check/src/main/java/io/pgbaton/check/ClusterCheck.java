@@ -120,7 +120,7 @@ public final class ClusterCheck {
         if (!patronis.isEmpty() || api.url() != null || api.requiresTls()) {
             return PatroniApiReader.read(patronis.isEmpty() ? primaryFirst : patronis, api);
         }
-        Optional<OtherManager> other = OtherManager.among(own);
+        Optional<OtherManager> other = OtherManager.detect(own);
         if (other.isPresent() && !other.get().leavesSettings()) {
             return other.get();
         }

@@ -49,7 +49,7 @@ record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List
                         database ->
                                 silent.get()
                                         ? Optional.empty()
-                                        : inside(queries, primary, database, silent));
+                                        : queryContents(queries, primary, database, silent));
         for (Map.Entry<String, Optional<Rows>> answer : answers.entrySet()) {
             if (answer.getValue().isPresent()) {
                 Rows rows = answer.getValue().get();
@@ -62,7 +62,7 @@ record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List
         return new Databases(unlogged, repmgr, unseen);
     }
 
-    private static Optional<Rows> inside(
+    private static Optional<Rows> queryContents(
             ReadOnlyQueries queries,
             ServerSnapshot primary,
             String database,

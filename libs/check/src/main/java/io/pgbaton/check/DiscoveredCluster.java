@@ -34,7 +34,7 @@ record DiscoveredCluster(
      * @param members the nodes, with the names that the failover manager uses
      */
     static DiscoveredCluster of(ServerSnapshots snapshots, List<ClusterSpec.Node> members) {
-        Streams streams = Streams.among(snapshots);
+        Streams streams = Streams.of(snapshots);
         List<ServerSnapshot> own = selectMajorityCluster(snapshots);
         Set<String> taken = new HashSet<>();
         List<Server> servers = new ArrayList<>();

@@ -40,9 +40,9 @@ final class Discovery {
 
     /** Continues the discovery from the given addresses, and returns all servers found so far. */
     ServerSnapshots discoverFrom(Collection<NodeAddress> addresses) {
-        for (List<NodeAddress> next = unasked(addresses.stream());
+        for (List<NodeAddress> next = unvisited(addresses.stream());
                 !next.isEmpty();
-                next = unasked(leads())) {
+                next = unvisited(leads())) {
             ReadOnlyQueries.mapConcurrently(
                             next,
                             MAX_ADDRESSES,
@@ -52,10 +52,10 @@ final class Discovery {
                                             session -> ServerSnapshotReader.read(address, session)))
                     .forEach(this::note);
             if (system == null && !seen.isEmpty()) {
-                system = DiscoveredCluster.selectMajorityCluster(sights()).getFirst().system();
+                system = DiscoveredCluster.selectMajorityCluster(snapshots()).getFirst().system();
             }
         }
-        return sights();
+        return snapshots();
     }
 
     /** Returns whether any server requires a password, or rejected the given one. */
@@ -79,7 +79,7 @@ final class Discovery {
         }
     }
 
-    private List<NodeAddress> unasked(Stream<NodeAddress> addresses) {
+    private List<NodeAddress> unvisited(Stream<NodeAddress> addresses) {
         return addresses
                 .filter(address -> !ids.containsKey(address) && !unreached.containsKey(address))
                 .distinct()
@@ -95,7 +95,7 @@ final class Discovery {
                 leads.addAll(ServerSnapshots.upstreams(snapshot, receiver));
             }
         }
-        Streams streams = Streams.among(sights());
+        Streams streams = Streams.of(snapshots());
         Stream.concat(
                         streams.loose().stream(),
                         streams.ambiguous().values().stream().flatMap(List::stream))
@@ -108,7 +108,7 @@ final class Discovery {
         return leads.stream();
     }
 
-    private ServerSnapshots sights() {
+    private ServerSnapshots snapshots() {
         return new ServerSnapshots(
                 List.copyOf(seen.values()),
                 Map.copyOf(ids),

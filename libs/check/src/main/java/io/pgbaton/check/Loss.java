@@ -69,7 +69,7 @@ final class Loss {
         // Each commit is on needed() standbys. It is certain to be on a promotion candidate only
         // if there are fewer other synchronous standbys than that.
         if (others.size() >= primary.commits().names().needed()) {
-            return elsewhere(others, successors);
+            return otherReceiversClaim(others, successors);
         }
         List<Server> holders =
                 successors.stream()
@@ -178,7 +178,7 @@ final class Loss {
                         .formatted(name, lacks(successors)));
     }
 
-    private Claim elsewhere(List<ServerSnapshot.Sender> others, List<Server> successors) {
+    private Claim otherReceiversClaim(List<ServerSnapshot.Sender> others, List<Server> successors) {
         String who =
                 Words.list(others.stream().map(ServerSnapshot.Sender::description).toList(), "and");
         if (others.stream().anyMatch(this::isAmbiguous)) {

@@ -50,7 +50,7 @@ final class Missing {
         }
         for (Streams.Flow flow : discovered.loose()) {
             if (!reported.contains(flow.sender().address())) {
-                notes.unknown(ReadinessFinding.CLUSTER, loose(discovered, flow));
+                notes.unknown(ReadinessFinding.CLUSTER, describeUnmatchedStandby(discovered, flow));
             }
         }
         discovered
@@ -64,7 +64,8 @@ final class Missing {
         discovered.primaries().forEach(primary -> reportInactiveSlots(primary, discovered, notes));
     }
 
-    private static String loose(DiscoveredCluster discovered, Streams.Flow flow) {
+    private static String describeUnmatchedStandby(
+            DiscoveredCluster discovered, Streams.Flow flow) {
         ServerSnapshots snapshots = discovered.snapshots();
         List<NodeAddress> guesses =
                 ServerSnapshots.possibleStandbyAddresses(flow.upstream(), flow.sender());

@@ -74,7 +74,7 @@ record OtherManager(String name, String how, boolean leavesSettings) implements 
         return new Signature(new OtherManager(name, how, true), trace);
     }
 
-    static Optional<OtherManager> among(List<ServerSnapshot> snapshots) {
+    static Optional<OtherManager> detect(List<ServerSnapshot> snapshots) {
         return SIGNATURES.stream()
                 .filter(signature -> snapshots.stream().anyMatch(signature.trace()))
                 .map(Signature::manager)

@@ -114,7 +114,7 @@ final class PatroniApiReader {
                         .findFirst()
                         .orElse(greetings.getFirst());
         if (best.problem() != null) {
-            return unasked(best.api() + " " + best.problem());
+            return unreadManager(best.api() + " " + best.problem());
         }
         try {
             JsonNode config = get(best.api(), "/config");
@@ -127,7 +127,7 @@ final class PatroniApiReader {
                     config.path("ttl").asLong(DEFAULT_TTL),
                     config.path("maximum_lag_on_failover").asLong(DEFAULT_LAG));
         } catch (IOException e) {
-            return unasked(best.api() + " " + e.getMessage());
+            return unreadManager(best.api() + " " + e.getMessage());
         }
     }
 
@@ -199,7 +199,7 @@ final class PatroniApiReader {
         }
     }
 
-    private PatroniManager unasked(String why) {
+    private PatroniManager unreadManager(String why) {
         return new PatroniManager(
                 any.clusterName(),
                 null,

@@ -104,11 +104,11 @@ record RepmgrManager(
             return Optional.empty();
         }
         return registration(standby)
-                .map(this::barred)
+                .map(this::ineligibility)
                 .orElse(Optional.of("is not registered in repmgr.nodes"));
     }
 
-    private Optional<String> barred(Registration standby) {
+    private Optional<String> ineligibility(Registration standby) {
         if (!standby.active()) {
             return Optional.of("is registered as inactive");
         }

@@ -94,7 +94,7 @@ final class ServerRules {
     ClusterSpec spec() {
         String scope = manager.scope();
         String user = roles.isEmpty() ? "" : roles.first();
-        ClusterSpec.Role nobody = new ClusterSpec.Role("", PLACEHOLDER_PATH);
+        ClusterSpec.Role placeholder = new ClusterSpec.Role("", PLACEHOLDER_PATH);
         String sslmode =
                 receivers().map(ServerSnapshot.Receiver::sslmode).findFirst().orElse("prefer");
         return new ClusterSpec(
@@ -102,8 +102,8 @@ final class ServerRules {
                 scope == null ? ClusterSpec.Engine.STREAMING : ClusterSpec.Engine.PATRONI,
                 discovered.servers().stream().map(this::node).toList(),
                 new ClusterSpec.Credentials(
-                        nobody,
-                        nobody,
+                        placeholder,
+                        placeholder,
                         new ClusterSpec.Replication(
                                 user, PLACEHOLDER_PATH, Map.of("sslmode", sslmode))),
                 new ClusterSpec.Durability(0, Duration.ZERO, ClusterSpec.WhenShort.DEGRADE),

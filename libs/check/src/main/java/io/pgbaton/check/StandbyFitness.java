@@ -19,26 +19,26 @@ final class StandbyFitness {
      * The reason why a standby cannot take over.
      *
      * @param what a short description
-     * @param cure the remedy; null if the readiness rules already report the problem
+     * @param remedy the remedy; null if the readiness rules already report the problem
      */
-    record Hindrance(String what, @Nullable String cure) {}
+    record Blocker(String what, @Nullable String remedy) {}
 
     /**
      * Returns why the standby cannot take over, if it cannot. Uses the same limits as pgbaton's own
      * switchovers.
      */
-    static Optional<Hindrance> promotionBlocker(Server standby, Readiness readiness) {
+    static Optional<Blocker> promotionBlocker(Server standby, Readiness readiness) {
         ServerSnapshot snapshot = standby.snapshot();
         ServerSnapshot.Receiver receiver = snapshot.receiver();
         Long behind = standby.behind();
         if (behind == null) {
             return Optional.of(
                     receiver != null && receiver.streams()
-                            ? new Hindrance(
+                            ? new Blocker(
                                     "streams from %s, but no stream from the primary could be matched to it"
                                             .formatted(receiver.host()),
                                     "add that server to the host list, and give each standby its own application_name")
-                            : new Hindrance(
+                            : new Blocker(
                                     "does not stream",
                                     receiver == null
                                             ? "set its primary_conninfo, which is empty"
@@ -46,29 +46,29 @@ final class StandbyFitness {
         }
         if (behind > Lag.MAX_BYTES) {
             return Optional.of(
-                    new Hindrance(
+                    new Blocker(
                             "is %s behind".formatted(Quantity.formatSize(behind)),
                             "check its network and its disk"));
         }
         if (snapshot.replay().paused()) {
             return Optional.of(
-                    new Hindrance(
+                    new Blocker(
                             "has paused WAL replay",
                             "check its log for the reason. Run select pg_wal_replay_resume() only if an operator paused it; otherwise that may stop the server, or make it a second primary"));
         }
         if (snapshot.delayed()) {
-            return Optional.of(new Hindrance("applies WAL with a delay", null));
+            return Optional.of(new Blocker("applies WAL with a delay", null));
         }
         if (snapshot.replay().backlog() > Lag.MAX_BYTES) {
             return Optional.of(
-                    new Hindrance(
+                    new Blocker(
                             "has %s of WAL to replay"
                                     .formatted(Quantity.formatSize(snapshot.replay().backlog())),
                             "check its disk, and for queries that block replay (max_standby_streaming_delay)"));
         }
         return readiness
                 .promotionBlockers(standby.name())
-                .map(_ -> new Hindrance("has a critical finding", null));
+                .map(_ -> new Blocker("has a critical finding", null));
     }
 
     /**

@@ -27,7 +27,7 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
     /** A replication stream, as reported by the upstream server. */
     record Flow(ServerSnapshot upstream, ServerSnapshot.Sender sender) {}
 
-    static Streams among(ServerSnapshots snapshots) {
+    static Streams of(ServerSnapshots snapshots) {
         List<Flow> all = new ArrayList<>();
         for (ServerSnapshot snapshot : snapshots.all()) {
             snapshot.senders().stream()

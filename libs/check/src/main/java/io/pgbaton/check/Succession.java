@@ -38,10 +38,10 @@ final class Succession {
     }
 
     List<String> blocked() {
-        return having(WriteBlocker::certain);
+        return nodesBlockedBy(WriteBlocker::certain);
     }
 
-    private List<String> having(Predicate<WriteBlocker> kind) {
+    private List<String> nodesBlockedBy(Predicate<WriteBlocker> kind) {
         return blockers.entrySet().stream()
                 .filter(entry -> kind.test(entry.getValue()))
                 .map(Map.Entry::getKey)
@@ -84,7 +84,7 @@ final class Succession {
                                     successors.size() == 1 ? "" : "on " + first + " ",
                                     Objects.requireNonNull(blockers.get(first)).cause()));
         }
-        List<String> doubtful = having(blocker -> !blocker.certain());
+        List<String> doubtful = nodesBlockedBy(blocker -> !blocker.certain());
         List<String> caveats = new ArrayList<>();
         if (!blocked().isEmpty()) {
             caveats.add(

@@ -40,7 +40,7 @@ class ManagersTest {
         scene.db(1).visitors = Set.of(new ServerSnapshot.Visitor(session, "postgres"));
 
         // When
-        scene.manager = OtherManager.among(scene.lineup().snapshots().all()).orElseThrow();
+        scene.manager = OtherManager.detect(scene.lineup().snapshots().all()).orElseThrow();
 
         // Then
         assertThat(scene.report().manager()).isEqualTo(manager);

@@ -39,12 +39,12 @@ public record ClientFigures(
         @Nullable Integer failedButCommitted,
         int failedLogins,
         @Nullable Integer lost,
-        List<Told> errors) {
+        List<ErrorCount> errors) {
 
     /**
      * An error message, and how often the writers received it.
      *
      * @param login true for a failed login, false for a failed statement
      */
-    public record Told(String message, boolean login, int count) {}
+    public record ErrorCount(String message, boolean login, int count) {}
 }

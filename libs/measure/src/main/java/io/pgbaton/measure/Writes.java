@@ -50,7 +50,7 @@ record Writes(List<List<Attempt>> byWriter) {
                 .map(
                         tries ->
                                 tries.reversed().stream()
-                                        .takeWhile(a -> good(a, since, timeline))
+                                        .takeWhile(a -> committedSince(a, since, timeline))
                                         .toList())
                 .allMatch(
                         run ->
@@ -59,7 +59,7 @@ record Writes(List<List<Attempt>> byWriter) {
                                                 >= span.toNanos());
     }
 
-    private static boolean good(Attempt attempt, long since, int timeline) {
+    private static boolean committedSince(Attempt attempt, long since, int timeline) {
         return attempt.acknowledged()
                 && attempt.endedNanos() - since >= 0
                 && attempt.timeline() >= timeline;
@@ -99,7 +99,7 @@ record Writes(List<List<Attempt>> byWriter) {
                     longest = Math.max(longest, gap);
                 }
             }
-            if (!good(tries.getLast(), at.ended(), 0)) {
+            if (!committedSince(tries.getLast(), at.ended(), 0)) {
                 open = true;
                 longest = Math.max(longest, at.stopped() - commits.getLast());
             }
@@ -127,13 +127,13 @@ record Writes(List<List<Attempt>> byWriter) {
         return attempt.outcome() == Outcome.FAILED || attempt.outcome() == Outcome.UNKNOWN;
     }
 
-    private Stream<ClientFigures.Told> errors(boolean login) {
+    private Stream<ClientFigures.ErrorCount> errors(boolean login) {
         Map<String, Integer> counts = new TreeMap<>();
         all().filter(a -> login ? a.outcome() == Outcome.NO_LOGIN : failedStatement(a))
                 .forEach(a -> counts.merge(a.error(), 1, Integer::sum));
         return counts.entrySet().stream()
-                .map(e -> new ClientFigures.Told(e.getKey(), login, e.getValue()))
-                .sorted(Comparator.comparingInt(ClientFigures.Told::count).reversed());
+                .map(e -> new ClientFigures.ErrorCount(e.getKey(), login, e.getValue()))
+                .sorted(Comparator.comparingInt(ClientFigures.ErrorCount::count).reversed());
     }
 
     private int count(Predicate<Attempt> which) {

@@ -105,9 +105,9 @@ class WritesTest {
         assertThat(seen.failedLogins()).isEqualTo(1);
         assertThat(seen.errors())
                 .containsExactly(
-                        new ClientFigures.Told("terminated", false, 2),
-                        new ClientFigures.Told("read-only", false, 1),
-                        new ClientFigures.Told("refused", true, 1));
+                        new ClientFigures.ErrorCount("terminated", false, 2),
+                        new ClientFigures.ErrorCount("read-only", false, 1),
+                        new ClientFigures.ErrorCount("refused", true, 1));
         assertThat(new Limits(null, 3).violations(seen)).isEmpty();
         assertThat(new Limits(null, 2).violations(seen))
                 .containsExactly("3 statements failed, the limit is 2");

@@ -51,20 +51,22 @@ public final class NodePreparation {
         directory.removeCopyMark();
         finishFirstCopy(directory);
         if (directory.wasInterrupted()) {
-            tell("is resuming an interrupted run");
+            reportProgress("is resuming an interrupted run");
         }
         if (ReleasedData.mayStart(directory, options.node())) {
-            tell("starts without etcd: its cluster was removed from pgbaton");
-            new StartParameters(directory, options.newBinaries(), this::tell).prepare(Map.of());
+            reportProgress("starts without etcd: its cluster was removed from pgbaton");
+            new StartParameters(directory, options.newBinaries(), this::reportProgress)
+                    .prepare(Map.of());
             return 0;
         }
         try (Store store = context.etcd().get()) {
             PreparationLoop.End end =
-                    new PreparationLoop(context, store, directory, options, this::tell).prepare();
+                    new PreparationLoop(context, store, directory, options, this::reportProgress)
+                            .prepare();
             if (end.exitStatus == 0) {
                 boolean withEtcd = end == PreparationLoop.End.START;
                 StartParameters parameters =
-                        new StartParameters(directory, options.newBinaries(), this::tell);
+                        new StartParameters(directory, options.newBinaries(), this::reportProgress);
                 parameters.keepLimitsOfStandbys(
                         options.node(), withEtcd ? parameterReport(store) : null);
                 parameters.prepare(withEtcd ? declaredParameters(store) : Map.of());
@@ -75,12 +77,12 @@ public final class NodePreparation {
                             options.node(),
                             directory.data(),
                             now(),
-                            this::tell);
+                            this::reportProgress);
                 }
             }
             return end.exitStatus;
         } catch (UnknownEngine e) {
-            tell("is left unchanged: " + e.getMessage());
+            reportProgress("is left unchanged: " + e.getMessage());
             return 0;
         }
     }
@@ -112,7 +114,7 @@ public final class NodePreparation {
         while (copy.wasInterrupted()) {
             boolean finished =
                     directory.withLock(
-                            this::tell,
+                            this::reportProgress,
                             () -> {
                                 if (copy.wasInterrupted()) {
                                     copy.finish();
@@ -129,7 +131,7 @@ public final class NodePreparation {
         return context.clock().instant();
     }
 
-    private void tell(String what) {
+    private void reportProgress(String what) {
         if (!what.equals(reported)) {
             reported = what;
             progress.accept(what);

@@ -53,7 +53,7 @@ final class OwnFiles {
      * configuration.
      */
     static void copySmallFiles(Path data, Path kept) throws IOException {
-        for (Path file : small(data)) {
+        for (Path file : smallFiles(data)) {
             copy(data.resolve(file), kept.resolve(file));
         }
     }
@@ -80,8 +80,8 @@ final class OwnFiles {
         if (!Files.exists(kept)) {
             return;
         }
-        if (!small(kept).isEmpty()) {
-            for (Path file : small(data)) {
+        if (!smallFiles(kept).isEmpty()) {
+            for (Path file : smallFiles(data)) {
                 Files.delete(data.resolve(file));
             }
             copySmallFiles(kept, data);
@@ -95,7 +95,7 @@ final class OwnFiles {
         }
     }
 
-    private static List<Path> small(Path directory) throws IOException {
+    private static List<Path> smallFiles(Path directory) throws IOException {
         List<Path> small = new ArrayList<>();
         for (Path file : of(directory)) {
             if (!large(directory.resolve(file))) {

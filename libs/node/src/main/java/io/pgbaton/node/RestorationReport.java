@@ -33,15 +33,16 @@ record RestorationReport(
 
     /** Reports that the node's server is stopped. Returns whether etcd stored the report. */
     boolean reportStopped(String activity) {
-        return tell(Step.STOPPED, activity, 0, null);
+        return reportStep(Step.STOPPED, activity, 0, null);
     }
 
     /** Reports that the node has the restored data. Returns whether etcd stored the report. */
     boolean reportReady(long size, @Nullable RestoreResult result) {
-        return tell(Step.READY, "has the restored data", size, result);
+        return reportStep(Step.READY, "has the restored data", size, result);
     }
 
-    private boolean tell(Step step, String activity, long size, @Nullable RestoreResult result) {
+    private boolean reportStep(
+            Step step, String activity, long size, @Nullable RestoreResult result) {
         listener.accept(activity);
         return put(step, activity, size, result);
     }
@@ -72,11 +73,11 @@ record RestorationReport(
      * @param work the work, which receives a callback for its progress messages
      */
     void runWithProgress(String activity, Consumer<Consumer<String>> work) {
-        new ProgressReporter(listener, now -> put(Step.STOPPED, now, 0, null), this::over)
+        new ProgressReporter(listener, now -> put(Step.STOPPED, now, 0, null), this::hasEnded)
                 .runWithProgress(activity, work);
     }
 
-    private boolean over() {
+    private boolean hasEnded() {
         try {
             return store.get(Key.restoration(cluster))
                     .map(Versioned::value)

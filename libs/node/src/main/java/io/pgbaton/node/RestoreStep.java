@@ -123,19 +123,19 @@ final class RestoreStep {
                 yield Turn.AGAIN;
             }
             case RestoreAction.Undo u ->
-                    alone(
+                    runWithLock(
                             report,
                             "is switching back to its previous data",
                             _ -> directory.replacement().restorePreviousData());
             case RestoreAction.Restore r ->
-                    alone(
+                    runWithLock(
                             report,
                             "is restoring from the backup repository",
                             data::restoreFromRepository);
             case RestoreAction.Copy(Restoration same, String from) -> {
                 RestoreProgress source = nodes(snapshot).get(from);
                 long size = source == null ? 0 : source.size();
-                yield alone(
+                yield runWithLock(
                         report,
                         "is cloning " + from,
                         listener -> data.cloneFromNode(from, size, node, listener));
@@ -173,7 +173,8 @@ final class RestoreStep {
         return true;
     }
 
-    private Turn alone(RestorationReport report, String activity, Consumer<Consumer<String>> work) {
+    private Turn runWithLock(
+            RestorationReport report, String activity, Consumer<Consumer<String>> work) {
         directory.withLock(
                 notify,
                 () -> {

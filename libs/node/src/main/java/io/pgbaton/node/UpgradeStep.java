@@ -119,7 +119,7 @@ final class UpgradeStep {
                         : Turn.AGAIN;
             }
             if (node.equals(upgrade.first())) {
-                return alone("is cloning " + source().name(), this::upgrade);
+                return runWithLock("is cloning " + source().name(), this::upgrade);
             }
             boolean ready =
                     snapshot.get(Key.upgraded(cluster, upgrade.first()))
@@ -128,7 +128,7 @@ final class UpgradeStep {
                             .filter(progress -> progress.step() == Step.READY)
                             .isPresent();
             if (ready) {
-                return alone("is cloning " + upgrade.first(), this::copy);
+                return runWithLock("is cloning " + upgrade.first(), this::copy);
             }
             String waits = "is waiting for the data of " + upgrade.first();
             report.accept(waits);
@@ -159,7 +159,7 @@ final class UpgradeStep {
         private MajorUpgrade awaitSlots(String copy, Consumer<String> progress) {
             copied = copy;
             progress.accept("is waiting for the replication slots that its copy needs");
-            working("is waiting for the replication slots that its copy needs");
+            reportActivity("is waiting for the replication slots that its copy needs");
             while (true) {
                 Optional<MajorUpgrade> now = now();
                 if (now.isPresent() && copy.equals(now.get().copy())) {
@@ -176,7 +176,7 @@ final class UpgradeStep {
 
         private Turn remove() {
             if (!directory.empty()) {
-                alone(
+                runWithLock(
                         "is deleting its data",
                         _ -> directory.deletion().deleteDataAndWorkingDirectories());
                 if (!directory.empty()) {
@@ -188,19 +188,19 @@ final class UpgradeStep {
             return Turn.REMOVED;
         }
 
-        private Turn alone(String activity, Consumer<Consumer<String>> work) {
+        private Turn runWithLock(String activity, Consumer<Consumer<String>> work) {
             directory.withLock(
                     report,
                     () -> {
                         directory.requireStopped();
-                        new ProgressReporter(report, this::working, this::over)
+                        new ProgressReporter(report, this::reportActivity, this::hasEnded)
                                 .runWithProgress(activity, work);
                         return true;
                     });
             return Turn.AGAIN;
         }
 
-        private void working(String activity) {
+        private void reportActivity(String activity) {
             String copy = copied;
             put(copy == null ? Step.WORKING : Step.COPIED, copy, activity);
         }
@@ -215,7 +215,7 @@ final class UpgradeStep {
             }
         }
 
-        private boolean over() {
+        private boolean hasEnded() {
             try {
                 return store.get(Key.majorUpgrade(cluster))
                         .map(Versioned::value)

@@ -37,18 +37,18 @@ class CloneAttemptsTest {
 
         // Then
         assertThat(attempts(EPOCH.next(), Optional.empty()).count()).isZero();
-        assertThat(attempts(EPOCH, Optional.of(CLONED.asTold())).count()).isZero();
+        assertThat(attempts(EPOCH, Optional.of(CLONED.asPublished())).count()).isZero();
     }
 
     /** A base backup that fails leaves the record of the earlier rejoin in place. */
     @Test
     void shouldStartOverOnlyOnceForEachSuccessfulRejoin() {
         // When
-        attempts(EPOCH, Optional.of(CLONED.asTold())).add(1);
-        attempts(EPOCH, Optional.of(CLONED.asTold())).add(1);
+        attempts(EPOCH, Optional.of(CLONED.asPublished())).add(1);
+        attempts(EPOCH, Optional.of(CLONED.asPublished())).add(1);
 
         // Then
-        assertThat(attempts(EPOCH, Optional.of(CLONED.asTold())).count()).isEqualTo(2);
+        assertThat(attempts(EPOCH, Optional.of(CLONED.asPublished())).count()).isEqualTo(2);
         assertThat(attempts(EPOCH, Optional.of(CLONED)).count()).isEqualTo(2);
     }
 

@@ -99,7 +99,7 @@ public final class Authority {
         X509Certificate stored = Pem.certificate(files.getOrDefault(CERTIFICATE, ""));
         PrivateKey key = Pem.key(files.getOrDefault(KEY, ""));
         return new Authority(
-                lasts(stored, now.plus(CA_RENEWAL))
+                isValidUntil(stored, now.plus(CA_RENEWAL))
                         ? stored
                         : selfSigned(stored.getPublicKey(), key, now),
                 key,
@@ -224,7 +224,7 @@ public final class Authority {
         }
         try {
             X509Certificate issued = Pem.certificate(files.getOrDefault(CERTIFICATE, ""));
-            return lasts(issued, now.plus(RENEWAL))
+            return isValidUntil(issued, now.plus(RENEWAL))
                     && issued.getSubjectX500Principal()
                             .getName()
                             .equals("CN=" + subject.commonName())
@@ -240,7 +240,7 @@ public final class Authority {
         }
     }
 
-    private static boolean lasts(X509Certificate certificate, Instant until) {
+    private static boolean isValidUntil(X509Certificate certificate, Instant until) {
         return certificate.getNotAfter().toInstant().isAfter(until);
     }
 

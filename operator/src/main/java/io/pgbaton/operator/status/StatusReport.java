@@ -167,8 +167,8 @@ public record StatusReport(Observation seen) {
         }
         FailureForecast.Loss primary = forecast.losses().getFirst();
         return primary.noSuccessor()
-                ? Finding.no("Refused", primary.told())
-                : Finding.yes("StandbyAvailable", primary.told());
+                ? Finding.no("Refused", primary.asSentence())
+                : Finding.yes("StandbyAvailable", primary.asSentence());
     }
 
     private List<String> pods(Predicate<PodGroup.Member> which) {

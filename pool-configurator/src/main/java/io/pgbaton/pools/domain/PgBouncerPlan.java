@@ -83,7 +83,7 @@ public record PgBouncerPlan(
             return List.of(refusal.get());
         }
         List<PgBouncerAction> actions = new ArrayList<>();
-        boolean routed = led(snapshot);
+        boolean routed = isRouted(snapshot);
         if (queue) {
             pauses(snapshot, actions);
         } else if (routed) {
@@ -142,7 +142,7 @@ public record PgBouncerPlan(
                 + (queue ? ", paused" : ", not paused");
     }
 
-    private boolean led(PgBouncerSnapshot snapshot) {
+    private boolean isRouted(PgBouncerSnapshot snapshot) {
         return databases.stream()
                 .map(name -> snapshot.databases().get(name))
                 .allMatch(database -> database != null && database.routesTo(target));

@@ -89,13 +89,13 @@ public final class PoolTransitions {
         }
         return switch (declaration.pauseReason()) {
             case PauseReason.Suspected suspected -> suspected(state, suspected, now);
-            case PauseReason.Recovering recovering -> lasting(state, recovering);
-            case PauseReason.Following following -> lasting(state, following);
-            case null -> calm(state, target.epoch());
+            case PauseReason.Recovering recovering -> whileRecovering(state, recovering);
+            case PauseReason.Following following -> whileRecovering(state, following);
+            case null -> whileSettled(state, target.epoch());
         };
     }
 
-    private static Stimulus lasting(PoolState state, PauseReason reason) {
+    private static Stimulus whileRecovering(PoolState state, PauseReason reason) {
         return state instanceof Paused p && p.reason().equals(reason)
                 ? Stimulus.NOTHING
                 : Stimulus.RECOVERING;
@@ -114,7 +114,7 @@ public final class PoolTransitions {
         return Stimulus.SUSPECTED;
     }
 
-    private static Stimulus calm(PoolState state, Epoch epoch) {
+    private static Stimulus whileSettled(PoolState state, Epoch epoch) {
         Epoch known = state instanceof Turning turning ? turning.epoch() : state.served();
         if (epoch.compareTo(known) > 0) {
             return Stimulus.EPOCH_ROSE;

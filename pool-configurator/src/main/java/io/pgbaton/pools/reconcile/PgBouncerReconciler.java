@@ -120,7 +120,7 @@ final class PgBouncerReconciler implements PoolReconciler {
         brief = false;
         for (int i = 0; i < MAX_PASSES; i++) {
             boolean asItWas = i == 0 && plan.equals(verified);
-            PgBouncerSnapshot snapshot = look();
+            PgBouncerSnapshot snapshot = readSnapshot();
             manualPauses.retainPaused(paused(snapshot));
             if (asItWas && isStillSettled(plan, seen, snapshot)) {
                 brief = true;
@@ -277,7 +277,7 @@ final class PgBouncerReconciler implements PoolReconciler {
         return !actions.isEmpty() && actions.getFirst() instanceof PgBouncerAction.Refuse;
     }
 
-    private PgBouncerSnapshot look() throws ConsoleFailure, IOException {
+    private PgBouncerSnapshot readSnapshot() throws ConsoleFailure, IOException {
         String text = pgbouncer.fragment().read();
         Map<String, DatabaseState> found = pgbouncer.console().databases();
         last.recordResponse(found);

@@ -260,7 +260,7 @@ public final class PoolWorker implements AutoCloseable {
             reporter.reportApplied(target, took);
         }
         reconciler.keepReady();
-        return untilNextLook(now);
+        return untilNextCheck(now);
     }
 
     /**
@@ -289,7 +289,7 @@ public final class PoolWorker implements AutoCloseable {
                 : "the primary is no longer suspected, and no failover or switchover is in progress";
     }
 
-    private Duration untilNextLook(Instant now) {
+    private Duration untilNextCheck(Instant now) {
         if (state instanceof Paused paused && paused.until().isBefore(now.plus(interval))) {
             Duration left = Duration.between(now, paused.until());
             return left.isNegative() ? Duration.ZERO : left;

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * new, or whose arrivals keep getting faster, may be delivering a backlog. An arrival never
  * increases the base. The base grows only by the allowed clock {@link #DRIFT}, so a feed that lags
  * constantly stays late. A vantage whose clock was set back appears late, and cannot help to
- * convict the primary, until the next poll.
+ * declare the primary failed, until the next poll.
  *
  * <p>Not thread-safe.
  */

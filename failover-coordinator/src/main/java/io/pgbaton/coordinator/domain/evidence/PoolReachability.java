@@ -66,17 +66,17 @@ public record PoolReachability(
         if (!pool.queues() && (reachability == null || reachability.reachable())) {
             String detail = "cannot queue its clients, so they will be disconnected";
             return new SwitchoverReport.Check(
-                    name, true, reachability == null ? detail : reachability.remarked(detail));
+                    name, true, reachability == null ? detail : reachability.withRemarks(detail));
         }
         return reachability == null
                 ? new SwitchoverReport.Check(name, true, "not observed by any vantage recently")
                 : new SwitchoverReport.Check(
                         name,
                         reachability.reachable(),
-                        reachability.remarked(reachability.detail()));
+                        reachability.withRemarks(reachability.detail()));
     }
 
-    private String remarked(String text) {
+    private String withRemarks(String text) {
         return remarks.isEmpty() ? text : text + "; " + String.join("; ", remarks);
     }
 }

@@ -23,7 +23,7 @@ final class BlindSpots {
 
     static List<Finding> of(
             ClusterSpec spec, String primary, Evidence evidence, ComponentStatus components) {
-        Set<String> reporting = telling(spec, evidence);
+        Set<String> reporting = reportingVantages(spec, evidence);
         List<Finding> found = new ArrayList<>();
         boolean few = reporting.size() < spec.failover().majority();
         for (String vantage : spec.failover().vantages()) {
@@ -45,7 +45,7 @@ final class BlindSpots {
         return found;
     }
 
-    private static Set<String> telling(ClusterSpec spec, Evidence evidence) {
+    private static Set<String> reportingVantages(ClusterSpec spec, Evidence evidence) {
         Set<String> reporting = new TreeSet<>();
         for (ClusterSpec.Node node : spec.nodes()) {
             evidence.of(node.name())

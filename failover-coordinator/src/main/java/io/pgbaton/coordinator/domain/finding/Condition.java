@@ -31,11 +31,12 @@ final class Condition {
                         .min(Comparator.comparing(AgedObservation::age));
         return newest.map(
                         observation ->
-                                words(observation.seen().outcome(), observation.seen().detail()))
+                                describeOutcome(
+                                        observation.seen().outcome(), observation.seen().detail()))
                 .orElse("has not been probed recently");
     }
 
-    private static String words(ProbeOutcome outcome, @Nullable String detail) {
+    private static String describeOutcome(ProbeOutcome outcome, @Nullable String detail) {
         String because = detail == null || detail.isBlank() ? "" : " (" + detail.strip() + ")";
         return switch (outcome) {
             case REFUSED -> "refuses connections";

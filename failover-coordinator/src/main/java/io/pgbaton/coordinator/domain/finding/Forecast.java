@@ -61,9 +61,9 @@ public record Forecast(
         /**
          * No node would be promoted without an operator's action.
          *
-         * @param meant whether that is intended, by the cluster file or by a hold
+         * @param intended whether that is intended, by the cluster file or by a hold
          */
-        record Nobody(String why, boolean meant) implements Succession {}
+        record NoSuccessor(String why, boolean intended) implements Succession {}
     }
 
     /**
@@ -93,7 +93,7 @@ public record Forecast(
      *
      * @param successions returns the nodes that could replace the primary, given some evidence
      */
-    public FailureForecast outlook(Function<Evidence, Succession> successions) {
+    public FailureForecast predict(Function<Evidence, Succession> successions) {
         List<FailureForecast.Loss> losses = new ArrayList<>();
         losses.add(
                 primary(
@@ -102,7 +102,8 @@ public record Forecast(
         boolean replaced = !losses.getFirst().noSuccessor();
         losses.addAll(
                 mergeByEffect(
-                        new RegionForecast(spec, topology, components, following, telling())
+                        new RegionForecast(
+                                        spec, topology, components, following, reportingVantages())
                                 .losses(replaced)));
         losses.addAll(mergeByEffect(others()));
         return new FailureForecast(topology.epoch(), losses);
@@ -145,8 +146,8 @@ public record Forecast(
                             open.nodes(),
                             ", provided that the replication role can log in there; that is untested, because "
                                     + open.why());
-            case Succession.Nobody nobody ->
-                    FailureForecast.Loss.withoutSuccessor(primary, !nobody.meant(), nobody.why());
+            case Succession.NoSuccessor none ->
+                    FailureForecast.Loss.withoutSuccessor(primary, !none.intended(), none.why());
         };
     }
 
@@ -197,7 +198,7 @@ public record Forecast(
     private List<FailureForecast.Loss> others() {
         List<FailureForecast.Loss> losses = new ArrayList<>();
         following.forEach(standby -> losses.add(standby(standby)));
-        Set<String> reporting = telling();
+        Set<String> reporting = reportingVantages();
         boolean last = reporting.size() == spec.failover().majority();
         reporting.forEach(
                 vantage -> losses.add(loss("the health-monitor of vantage " + vantage, last)));
@@ -236,7 +237,7 @@ public record Forecast(
                         : "writes wait until it is back");
     }
 
-    private Set<String> telling() {
+    private Set<String> reportingVantages() {
         Set<String> reporting = new TreeSet<>();
         evidence.of(topology.primary())
                 .forEach(

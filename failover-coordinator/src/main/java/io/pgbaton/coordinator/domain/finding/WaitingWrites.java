@@ -123,7 +123,7 @@ final class WaitingWrites {
      * remedy.
      */
     private static boolean isReportedElsewhere(Judgement judgement) {
-        return judgement.verdict().convicts()
+        return judgement.verdict().allowsFailover()
                 || judgement.verdict() instanceof Verdict.DiskFull
                 || judgement.verdict() instanceof Verdict.ReadOnly
                 || judgement.deadButUnconfirmed()

@@ -50,15 +50,15 @@ public record SiteSnapshot(
 
     /** Returns the nodes of this site that respond. */
     public SortedMap<String, SiteNodeState> localNodes() {
-        return among(spec.nodes());
+        return statesOf(spec.nodes());
     }
 
     /** Returns the nodes of the other site that respond. */
     public SortedMap<String, SiteNodeState> remoteNodes() {
-        return among(spec.remoteNodes());
+        return statesOf(spec.remoteNodes());
     }
 
-    private SortedMap<String, SiteNodeState> among(List<ClusterSpec.Node> nodes) {
+    private SortedMap<String, SiteNodeState> statesOf(List<ClusterSpec.Node> nodes) {
         SortedMap<String, SiteNodeState> found = new TreeMap<>();
         nodes.forEach(node -> of(node.name()).ifPresent(state -> found.put(node.name(), state)));
         return found;

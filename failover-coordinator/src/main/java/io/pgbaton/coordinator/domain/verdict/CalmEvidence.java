@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Recognizes evidence without any sign of a failure. No primary can be convicted on such evidence,
- * so it may be older than any other (docs/design/decisions/0145).
+ * Recognizes evidence without any sign of a failure. No primary can be declared failed on such
+ * evidence, so it may be older than any other (docs/design/decisions/0145).
  */
 public final class CalmEvidence {
 
@@ -66,7 +66,7 @@ public final class CalmEvidence {
 
     private static boolean isStreaming(NodeState standby) {
         NodeState.Receiver receiver = standby.receiver();
-        return receiver != null && VoterEvidence.hears(receiver);
+        return receiver != null && VoterEvidence.isReceiving(receiver);
     }
 
     private static boolean isServing(NodeObserved primary) {

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 
 /**
  * Computes the verdict on the primary (docs/design/failover.md, "Detection"). Combines three kinds
- * of evidence (vantages, voters and commits), each with its own time limits, and does not convict
- * the primary when in doubt. Has no side effects.
+ * of evidence (vantages, voters and commits), each with its own time limits, and does not declare
+ * the primary failed when in doubt. Has no side effects.
  */
 public final class Judge {
 
@@ -160,7 +160,7 @@ public final class Judge {
 
     /**
      * Returns the voters whose replication status the monitor role may not read, if only their
-     * confirmation is missing to convict the primary.
+     * confirmation is missing to declare the primary failed.
      */
     private static Set<String> unreadableVoters(
             ClusterSpec spec,

@@ -15,9 +15,9 @@ import java.util.Set;
  * @param redial whether the voters' connections are in doubt, so that making them reconnect would
  *     give more evidence
  * @param deadButUnconfirmed whether a majority of vantages has proof that the primary is dead, and
- *     a conviction lacks only the confirmation of unreachable voters
+ *     a failure verdict lacks only the confirmation of unreachable voters
  * @param unreadableVoters the voters whose walreceiver status the monitor role may not read, if a
- *     conviction lacks only their confirmation; otherwise empty
+ *     failure verdict lacks only their confirmation; otherwise empty
  */
 public record Judgement(
         Verdict verdict,

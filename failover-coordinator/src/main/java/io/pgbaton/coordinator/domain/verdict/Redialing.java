@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The state of the redial that must precede the conviction of a stuck primary. A hanging
- * replication connection looks the same as a stuck primary, so the voters first reconnect. The
- * primary is convicted only if still no commit completes for {@code failover.silence} after that.
+ * The state of the redial that must precede declaring a stuck primary failed. A hanging replication
+ * connection looks the same as a stuck primary, so the voters first reconnect. The primary is
+ * declared failed only if still no commit completes for {@code failover.silence} after that.
  *
  * <p>Voters that cannot be made to reconnect could not be promoted either, and may themselves be
  * the cause. Times are readings of a monotonic clock. Has no side effects.
@@ -52,7 +52,8 @@ public sealed interface Redialing {
                 && switch (this) {
                     case Idle i -> true;
                     case Underway u -> false;
-                    case Done d -> d.since(nanos).compareTo(rest(judgement, silence)) >= 0;
+                    case Done d ->
+                            d.since(nanos).compareTo(redialInterval(judgement, silence)) >= 0;
                 };
     }
 
@@ -70,7 +71,7 @@ public sealed interface Redialing {
         };
     }
 
-    private static Duration rest(Judgement judgement, Duration silence) {
+    private static Duration redialInterval(Judgement judgement, Duration silence) {
         return silence.multipliedBy(
                 judgement.verdict().servesClients()
                         ? LOGIN_FAILURE_INTERVAL_FACTOR
@@ -78,10 +79,10 @@ public sealed interface Redialing {
     }
 
     /**
-     * Returns whether the primary is convicted: enough voters have reconnected, and it has been
-     * stuck ever since.
+     * Returns whether the primary is declared failed: enough voters have reconnected, and it has
+     * been stuck ever since.
      */
-    default boolean convicts(
+    default boolean provesFailure(
             Verdict verdict, Collection<QuorumRule> rules, Duration silence, long nanos) {
         return stillStuck(verdict, silence, nanos)
                 && this instanceof Done done
@@ -89,8 +90,8 @@ public sealed interface Redialing {
     }
 
     /**
-     * Returns whether the primary has stayed stuck since the redial, so that it is convicted if
-     * enough voters reconnected.
+     * Returns whether the primary has stayed stuck since the redial, so that it is declared failed
+     * if enough voters reconnected.
      */
     default boolean stillStuck(Verdict verdict, Duration silence, long nanos) {
         return verdict instanceof Verdict.Stuck(Duration lasted, Duration unconfirmed)

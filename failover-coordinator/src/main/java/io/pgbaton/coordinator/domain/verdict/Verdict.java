@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The diagnosis of a primary, derived from the evidence. Only a verdict that {@link #convicts} the
- * primary can start a failover directly.
+ * The diagnosis of a primary, derived from the evidence. Only a verdict that {@link
+ * #allowsFailover} the primary can start a failover directly.
  */
 public sealed interface Verdict {
 
@@ -42,8 +42,8 @@ public sealed interface Verdict {
     record Restarting() implements Verdict {}
 
     /**
-     * The primary responds, but no commit completes. It is convicted only if making the voters
-     * reconnect does not help ({@link Redialing}).
+     * The primary responds, but no commit completes. It is declared failed only if making the
+     * voters reconnect does not help ({@link Redialing}).
      *
      * @param lasted the duration of the stall, according to both the vantages and the voters
      * @param unconfirmed how long ago the stall was last confirmed by a commit that timed out or by
@@ -123,7 +123,7 @@ public sealed interface Verdict {
     }
 
     /** Returns whether this verdict alone allows a failover to start. */
-    default boolean convicts() {
+    default boolean allowsFailover() {
         return this instanceof Dead || this instanceof Silent;
     }
 }

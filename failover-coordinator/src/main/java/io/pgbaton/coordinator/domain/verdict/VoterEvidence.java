@@ -61,7 +61,7 @@ record VoterEvidence(
             if (hidden(receiver)) {
                 unread.add(voter);
                 lines.add(voter + ": the monitor role cannot read its walreceiver status");
-            } else if (!state.get().inRecovery() || receiver == null || !hears(receiver)) {
+            } else if (!state.get().inRecovery() || receiver == null || !isReceiving(receiver)) {
                 if (reconnecting.contains(voter)) {
                     lines.add(voter + ": reconnecting");
                 } else if (answeredTooLate(evidence, voter)) {
@@ -119,7 +119,7 @@ record VoterEvidence(
         return receiver != null && receiver.status().equals(NodeState.HIDDEN);
     }
 
-    static boolean hears(NodeState.Receiver receiver) {
+    static boolean isReceiving(NodeState.Receiver receiver) {
         return receiver.status().equals("streaming")
                 && receiver.lastMessageAgeMillis() != null
                 && receiver.lastMessageAgeMillis() <= CUT_OFF_AFTER.toMillis();

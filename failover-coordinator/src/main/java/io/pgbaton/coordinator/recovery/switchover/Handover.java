@@ -73,7 +73,7 @@ public final class Handover {
                 throw new SwitchoverAborted(String.valueOf(e.getMessage()));
             }
             times.recordStepEnd("calm", null);
-            context.tellStarted(journalStore.succession().begin(planned, List.of()), false);
+            context.publishStarted(journalStore.succession().begin(planned, List.of()), false);
             times.recordStepEnd("own", null);
             try {
                 halt(topology, pauseWatch, drain, writeHalt);
@@ -81,7 +81,7 @@ public final class Handover {
                 note(Journal.GIVEN_UP, String.valueOf(e.getMessage()));
                 return;
             }
-            context.tellAdvanced(
+            context.publishAdvanced(
                     note(Journal.GIVING, "to site " + site),
                     "site " + site + " may now become the active site");
             try {
@@ -91,7 +91,7 @@ public final class Handover {
             } catch (NodeException e) {
                 // It is unknown whether the baton has left the primary. The other site's nodes
                 // will show that.
-                context.tellAdvanced(
+                context.publishAdvanced(
                         open(),
                         "the final commit that hands over to the other site may or may not have succeeded: "
                                 + e.getMessage());

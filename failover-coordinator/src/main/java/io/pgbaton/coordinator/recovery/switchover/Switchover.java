@@ -105,7 +105,7 @@ public final class Switchover {
             awaitTransactions(writeHalt, drain);
             Journal preparing = journalStore.succession().begin(planned, request, preflight);
             times.recordStepEnd("own", null);
-            context.tellStarted(preparing, false);
+            context.publishStarted(preparing, false);
             try {
                 drain.beforePause(writeHalt);
                 writeHalt.prepare();
@@ -143,7 +143,7 @@ public final class Switchover {
         boolean foreign = open.token() != journalStore.token();
         Journal journal = journalStore.takeOver(open);
         if (foreign) {
-            context.tellStarted(journal, true);
+            context.publishStarted(journal, true);
         }
         if (context.spec().isRemote(journal.oldPrimary())) {
             // The old primary is at the other site, so this site cannot roll back to it.

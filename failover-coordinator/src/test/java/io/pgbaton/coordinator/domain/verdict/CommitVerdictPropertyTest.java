@@ -115,12 +115,12 @@ class CommitVerdictPropertyTest {
     }
 
     @Property
-    void shouldNeverConvictByItself(@ForAll("situations") Situation situation) {
+    void shouldNeverDeclareFailedByItself(@ForAll("situations") Situation situation) {
         // When
         Verdict verdict = situation.judged().verdict();
 
         // Then
-        assertThat(verdict.convicts()).isFalse();
+        assertThat(verdict.allowsFailover()).isFalse();
     }
 
     @Property

@@ -56,7 +56,7 @@ class JudgePropertyTest {
             return pending ? sealed.withPending(Fixtures.rule(3, "pg1", 1, "pg2")) : sealed;
         }
 
-        EvidenceBuilder sights() {
+        EvidenceBuilder snapshots() {
             EvidenceBuilder snapshots = new EvidenceBuilder();
             for (Look look : looks) {
                 NodeState state =
@@ -85,16 +85,16 @@ class JudgePropertyTest {
             return snapshots;
         }
 
-        boolean convicts(EvidenceBuilder snapshots) {
-            return Judge.judge(spec(), topology(), snapshots.evidence()).verdict().convicts();
+        boolean allowsFailover(EvidenceBuilder snapshots) {
+            return Judge.judge(spec(), topology(), snapshots.evidence()).verdict().allowsFailover();
         }
     }
 
     @Property
-    void shouldNeverConvictWithoutAMajorityOfTheNamedVantages(
+    void shouldNeverDeclareFailedWithoutAMajorityOfTheNamedVantages(
             @ForAll("situations") Situation situation) {
         // When
-        boolean convicted = situation.convicts(situation.sights());
+        boolean allowed = situation.allowsFailover(situation.snapshots());
 
         // Then
         Set<String> missing =
@@ -114,15 +114,15 @@ class JudgePropertyTest {
                         .map(Look::vantage)
                         .collect(Collectors.toSet());
         if (missing.size() * 2 <= situation.named) {
-            assertThat(convicted).isFalse();
+            assertThat(allowed).isFalse();
         }
     }
 
     @Property
-    void shouldNeverConvictWhileEnoughVotersMayAcknowledge(
+    void shouldNeverDeclareFailedWhileEnoughVotersMayAcknowledge(
             @ForAll("situations") Situation situation) {
         // When
-        boolean convicted = situation.convicts(situation.sights());
+        boolean allowed = situation.allowsFailover(situation.snapshots());
 
         // Then
         Set<String> notCutOff = new TreeSet<>();
@@ -131,14 +131,14 @@ class JudgePropertyTest {
                 .forEach(i -> notCutOff.add("pg" + (i + 2)));
         for (QuorumRule rule : situation.topology().rules()) {
             if (rule.acknowledgedBy(notCutOff)) {
-                assertThat(convicted).isFalse();
+                assertThat(allowed).isFalse();
             }
         }
     }
 
     /** The converse: the primary is declared failed when all the required evidence is present. */
     @Property
-    void shouldConvictOnFullEvidence(@ForAll("situations") Situation situation) {
+    void shouldDeclareFailedOnFullEvidence(@ForAll("situations") Situation situation) {
         // Given
         EvidenceBuilder snapshots = new EvidenceBuilder();
         snapshots.refused(
@@ -149,18 +149,18 @@ class JudgePropertyTest {
                 .forEach(r -> snapshots.cutOff(r.voters().toArray(String[]::new)));
 
         // When
-        boolean convicted = situation.convicts(snapshots);
+        boolean allowed = situation.allowsFailover(snapshots);
 
         // Then
-        assertThat(convicted).isTrue();
+        assertThat(allowed).isTrue();
     }
 
     @Property
-    void shouldNotConvictBecauseOfOneMoreVouchingVoter(
+    void shouldNotDeclareFailedBecauseOfOneMoreVouchingVoter(
             @ForAll("situations") Situation situation,
             @ForAll @net.jqwik.api.constraints.IntRange(max = 4) int i) {
         // Given
-        boolean before = situation.convicts(situation.sights());
+        boolean before = situation.allowsFailover(situation.snapshots());
         List<Voter> voters = new ArrayList<>(situation.voters);
         voters.set(i % voters.size(), Voter.VOUCHES);
         Situation more =
@@ -168,56 +168,57 @@ class JudgePropertyTest {
                         situation.named, situation.n, voters, situation.pending, situation.looks);
 
         // When
-        boolean after = more.convicts(more.sights());
+        boolean after = more.allowsFailover(more.snapshots());
 
         // Then
         assertThat(after && !before).isFalse();
     }
 
     @Property
-    void shouldNotConvictBecauseOfOneMoreAnsweringVantage(
+    void shouldNotDeclareFailedBecauseOfOneMoreAnsweringVantage(
             @ForAll("situations") Situation situation, @ForAll("vantages") String vantage) {
         // Given
-        boolean before = situation.convicts(situation.sights());
-        EvidenceBuilder snapshots = situation.sights().answered("pg1", vantage);
+        boolean before = situation.allowsFailover(situation.snapshots());
+        EvidenceBuilder snapshots = situation.snapshots().answered("pg1", vantage);
 
         // When
-        boolean after = situation.convicts(snapshots);
+        boolean after = situation.allowsFailover(snapshots);
 
         // Then
         assertThat(after && !before).isFalse();
     }
 
     @Property
-    void shouldNeverConvictOnStaleEvidence(@ForAll("situations") Situation situation) {
+    void shouldNeverDeclareFailedOnStaleEvidence(@ForAll("situations") Situation situation) {
         // Given
-        EvidenceBuilder snapshots = situation.sights().aged("pg1", Duration.ofMillis(1001));
+        EvidenceBuilder snapshots = situation.snapshots().aged("pg1", Duration.ofMillis(1001));
 
         // When
-        boolean convicted = situation.convicts(snapshots);
+        boolean allowed = situation.allowsFailover(snapshots);
 
         // Then
-        assertThat(convicted).isFalse();
+        assertThat(allowed).isFalse();
     }
 
     @Property
-    void shouldNeverConvictOnStaleVoters(@ForAll("situations") Situation situation) {
+    void shouldNeverDeclareFailedOnStaleVoters(@ForAll("situations") Situation situation) {
         // Given
-        EvidenceBuilder snapshots = situation.sights();
+        EvidenceBuilder snapshots = situation.snapshots();
         IntStream.range(0, situation.voters.size())
                 .forEach(i -> snapshots.aged("pg" + (i + 2), Duration.ofMillis(1001)));
 
         // When
-        boolean convicted = situation.convicts(snapshots);
+        boolean allowed = situation.allowsFailover(snapshots);
 
         // Then
-        assertThat(convicted).isFalse();
+        assertThat(allowed).isFalse();
     }
 
     @Property
-    void shouldNeverConvictWhileTwoNodesAcceptWrites(@ForAll("situations") Situation situation) {
+    void shouldNeverDeclareFailedWhileTwoNodesAcceptWrites(
+            @ForAll("situations") Situation situation) {
         // Given
-        EvidenceBuilder snapshots = situation.sights();
+        EvidenceBuilder snapshots = situation.snapshots();
         snapshots.put(
                 EvidenceBuilder.seen(
                         "pg1", "x", ProbeOutcome.ANSWERED, 1, 0, EvidenceBuilder.primary()),
@@ -225,10 +226,10 @@ class JudgePropertyTest {
         snapshots.state("pg2", EvidenceBuilder.primary(), "a", "b", "c");
 
         // When
-        boolean convicted = situation.convicts(snapshots);
+        boolean allowed = situation.allowsFailover(snapshots);
 
         // Then
-        assertThat(convicted).isFalse();
+        assertThat(allowed).isFalse();
     }
 
     @Provide

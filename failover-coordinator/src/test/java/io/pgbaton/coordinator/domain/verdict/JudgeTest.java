@@ -230,7 +230,10 @@ class JudgeTest {
                             .refused(
                                     "pg1", 2, 100, named.subList(0, refused).toArray(String[]::new))
                             .cutOff("pg2", "pg3");
-            assertThat(Judge.judge(spec, topology(null), seen.evidence()).verdict().convicts())
+            assertThat(
+                            Judge.judge(spec, topology(null), seen.evidence())
+                                    .verdict()
+                                    .allowsFailover())
                     .isEqualTo(refused >= majority);
         }
     }

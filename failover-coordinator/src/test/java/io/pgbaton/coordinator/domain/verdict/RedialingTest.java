@@ -76,38 +76,41 @@ class RedialingTest {
     }
 
     @Test
-    void shouldConvictAPrimaryStuckForTheSilenceTimeAfterTheRedial() {
+    void shouldDeclareFailedAPrimaryStuckForTheSilenceTimeAfterTheRedial() {
         // Given
         Redialing done = done(BOTH);
 
         // Then
-        assertThat(done.convicts(stuckFor(9_000), ANY_ONE, SILENCE, after(2_999))).isFalse();
-        assertThat(done.convicts(stuckFor(9_000), ANY_ONE, SILENCE, after(3_000))).isTrue();
+        assertThat(done.provesFailure(stuckFor(9_000), ANY_ONE, SILENCE, after(2_999))).isFalse();
+        assertThat(done.provesFailure(stuckFor(9_000), ANY_ONE, SILENCE, after(3_000))).isTrue();
     }
 
     @Test
-    void shouldNotConvictBeforeTheVotersHaveReconnected() {
-        assertThat(new Redialing.Idle().convicts(stuckFor(90_000), ANY_ONE, SILENCE, 0)).isFalse();
-        assertThat(new Redialing.Underway().convicts(stuckFor(90_000), ANY_ONE, SILENCE, 0))
+    void shouldNotDeclareFailedBeforeTheVotersHaveReconnected() {
+        assertThat(new Redialing.Idle().provesFailure(stuckFor(90_000), ANY_ONE, SILENCE, 0))
+                .isFalse();
+        assertThat(new Redialing.Underway().provesFailure(stuckFor(90_000), ANY_ONE, SILENCE, 0))
                 .isFalse();
     }
 
     /** A commit succeeded after the redial, so the current stall is a new one. */
     @Test
-    void shouldNotConvictIfACommitSucceededSinceTheRedial() {
-        assertThat(done(BOTH).convicts(stuckFor(4_000), ANY_ONE, SILENCE, after(4_000))).isTrue();
-        assertThat(done(BOTH).convicts(stuckFor(3_900), ANY_ONE, SILENCE, after(4_000))).isFalse();
+    void shouldNotDeclareFailedIfACommitSucceededSinceTheRedial() {
+        assertThat(done(BOTH).provesFailure(stuckFor(4_000), ANY_ONE, SILENCE, after(4_000)))
+                .isTrue();
+        assertThat(done(BOTH).provesFailure(stuckFor(3_900), ANY_ONE, SILENCE, after(4_000)))
+                .isFalse();
     }
 
     @Test
-    void shouldConvictOnlyAStuckPrimary() {
+    void shouldDeclareFailedOnlyAStuckPrimary() {
         for (Verdict other :
                 List.of(
                         new Verdict.Healthy(),
                         new Verdict.DiskFull(),
                         new Verdict.UnreachableFrom(List.of("a", "b", "c")),
                         new Verdict.Inconclusive("who knows"))) {
-            assertThat(done(BOTH).convicts(other, ANY_ONE, SILENCE, after(60_000)))
+            assertThat(done(BOTH).provesFailure(other, ANY_ONE, SILENCE, after(60_000)))
                     .as(other.label())
                     .isFalse();
         }
@@ -118,12 +121,12 @@ class RedialingTest {
      * could be promoted.
      */
     @Test
-    void shouldNotConvictIfTooFewVotersComplied() {
+    void shouldNotDeclareFailedIfTooFewVotersComplied() {
         // Given
         Redialing one = done(Set.of("pg2"));
 
         // Then
         assertThat(one.stillStuck(stuckFor(9_000), SILENCE, after(4_000))).isTrue();
-        assertThat(one.convicts(stuckFor(9_000), ANY_ONE, SILENCE, after(4_000))).isFalse();
+        assertThat(one.provesFailure(stuckFor(9_000), ANY_ONE, SILENCE, after(4_000))).isFalse();
     }
 }

@@ -25,7 +25,7 @@ class VerdictTest {
         "inconclusive, false, false"
     })
     void shouldTreatTwoVerdictsAsFailedAndFourAsServing(
-            String label, boolean convicts, boolean serves) {
+            String label, boolean allowsFailover, boolean serves) {
         // Given
         List<Verdict> all =
                 List.of(
@@ -47,7 +47,7 @@ class VerdictTest {
                 all.stream().filter(v -> v.label().equals(label)).findFirst().orElseThrow();
 
         // Then
-        assertThat(verdict.convicts()).isEqualTo(convicts);
+        assertThat(verdict.allowsFailover()).isEqualTo(allowsFailover);
         assertThat(verdict.servesClients()).isEqualTo(serves);
     }
 }

@@ -93,7 +93,7 @@ public final class HeartbeatWriter implements AutoCloseable {
             Session open = open(to, login);
             issued = true;
             commit(open, upsert(epoch, at));
-            return testSpace ? room(open) : HeartbeatResult.COMMITTED;
+            return testSpace ? checkDiskSpace(open) : HeartbeatResult.COMMITTED;
         } catch (NodeException e) {
             if (e.kind() != Kind.SQL) {
                 drop();
@@ -117,7 +117,7 @@ public final class HeartbeatWriter implements AutoCloseable {
         }
     }
 
-    private HeartbeatResult room(Session open) throws NodeException {
+    private HeartbeatResult checkDiskSpace(Session open) throws NodeException {
         try {
             open.query(SPACE_TEST, timeout);
         } catch (NodeException e) {

@@ -88,7 +88,7 @@ public final class ArchivingRequirements {
             Session session, ClusterSpec spec, String primary, String restart, Duration timeout)
             throws NodeException {
         Rows settings = session.query(SETTINGS, timeout);
-        if (off(settings)) {
+        if (isArchivingOff(settings)) {
             return archiveModeHint(settings, " on " + primary, restart);
         }
         String program = program(spec);
@@ -105,7 +105,7 @@ public final class ArchivingRequirements {
             needs.add(archiveModeHint(settings, "", RESTART));
         }
         // While archive_mode is off, PostgreSQL does not show archive_command.
-        if (!off(settings) && !usesArchiveWrapper(settings, program)) {
+        if (!isArchivingOff(settings) && !usesArchiveWrapper(settings, program)) {
             needs.add(
                     "archive_command does not run "
                             + program
@@ -136,7 +136,7 @@ public final class ArchivingRequirements {
                 + restart;
     }
 
-    private static boolean off(Rows settings) {
+    private static boolean isArchivingOff(Rows settings) {
         return "off".equals(settings.get(0, "mode"));
     }
 

@@ -37,7 +37,7 @@ public final class CopyVerifier {
     public static void check(Restored copy) {
         ServerPrograms programs = ServerPrograms.of(copy.data());
         Program.Result pages =
-                work(programs.path("pg_checksums"), "--check", "--pgdata=" + copy.data());
+                runProgram(programs.path("pg_checksums"), "--check", "--pgdata=" + copy.data());
         boolean checksums = !pages.output().contains(NO_CHECKSUMS);
         if (checksums) {
             require(copy, pages);
@@ -48,7 +48,7 @@ public final class CopyVerifier {
             if (!checksums) {
                 require(
                         copy,
-                        work(
+                        runProgram(
                                 programs.path("pg_dumpall"),
                                 "--host=" + copy.data(),
                                 "--username=" + copy.superuser(),
@@ -73,7 +73,7 @@ public final class CopyVerifier {
                 .orElseThrow(() -> damaged(copy, "database " + database + " cannot be read"));
     }
 
-    private static Program.Result work(String... command) {
+    private static Program.Result runProgram(String... command) {
         return Program.run(List.of(command), Map.of(), Program.Limit.WORK);
     }
 

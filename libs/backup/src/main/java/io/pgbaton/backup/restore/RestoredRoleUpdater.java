@@ -60,7 +60,7 @@ public record RestoredRoleUpdater(
                 new ScramSecret(
                         server.tryQuery(copy.superuser(), "postgres", SECRET + Sql.literal(role))
                                 .orElse(""));
-        @Nullable String secret = currentSecret(restored, secrets.get(role), here(role));
+        @Nullable String secret = currentSecret(restored, secrets.get(role), currentPassword(role));
         if (secret == null) {
             progress.accept(
                     "role "
@@ -103,7 +103,7 @@ public record RestoredRoleUpdater(
                         .text();
     }
 
-    private Optional<String> here(String role) {
+    private Optional<String> currentPassword(String role) {
         ClusterSpec.Credentials roles = spec.credentials();
         if (role.equals(roles.replication().user())) {
             return PassFile.password(roles.replication().passFile(), role, spec.nodes());

@@ -144,7 +144,7 @@ final class WalG implements BackupTool {
             throw new DamagedPages(primary.node() + " has damaged pages", primary.node());
         }
         if (!ended.succeeded()) {
-            throw trouble("the backup of " + primary.node(), ended);
+            throw commandFailure("the backup of " + primary.node(), ended);
         }
         String first = WalGOutput.firstSegment(list().getLast());
         AtomicBoolean archived = new AtomicBoolean();
@@ -229,7 +229,7 @@ final class WalG implements BackupTool {
                         Program.Limit.WORK,
                         output -> ArchiveListings.readWalG(output, WAL, each));
         if (!ended.succeeded()) {
-            throw trouble("listing the archived WAL", ended);
+            throw commandFailure("listing the archived WAL", ended);
         }
     }
 
@@ -237,7 +237,7 @@ final class WalG implements BackupTool {
     public String readHistory(ArchivedFile file) {
         Program.Result ended = withoutOutput("2>/dev/null", unpack(file));
         if (!ended.succeeded()) {
-            throw trouble(
+            throw commandFailure(
                     "reading " + file.name(), run(NO_LOGIN, unpack(file), Program.Limit.FILE));
         }
         return ended.output();
@@ -254,7 +254,7 @@ final class WalG implements BackupTool {
         }
         Program.Result downloaded = withoutOutput(">/dev/null", List.of("st", "cat", file.path()));
         if (!downloaded.succeeded()) {
-            throw trouble("reading WAL segment " + file.name(), downloaded);
+            throw commandFailure("reading WAL segment " + file.name(), downloaded);
         }
         return withoutOutput(">/dev/null", unpack(file)).succeeded();
     }
@@ -345,7 +345,7 @@ final class WalG implements BackupTool {
             return false;
         }
         if (!ended.succeeded()) {
-            throw trouble("fetching " + file + " from the repository", ended);
+            throw commandFailure("fetching " + file + " from the repository", ended);
         }
         return true;
     }
@@ -361,7 +361,7 @@ final class WalG implements BackupTool {
             Program.Limit limit) {
         Program.Result ended = run(environment, command, limit);
         if (!ended.succeeded()) {
-            throw trouble(what, ended);
+            throw commandFailure(what, ended);
         }
         return ended.output();
     }
@@ -380,7 +380,7 @@ final class WalG implements BackupTool {
         return command;
     }
 
-    private static BackupException trouble(String what, Program.Result ended) {
+    private static BackupException commandFailure(String what, Program.Result ended) {
         Matcher error = ERROR.matcher(ended.output());
         return new BackupException(
                 what

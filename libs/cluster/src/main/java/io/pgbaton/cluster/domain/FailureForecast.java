@@ -57,7 +57,7 @@ public record FailureForecast(Epoch epoch, List<Loss> losses) {
         }
 
         /** Returns the failure and its effect as one sentence. */
-        public String told() {
+        public String asSentence() {
             return "If %s is lost, %s.".formatted(part, then);
         }
     }
@@ -69,7 +69,7 @@ public record FailureForecast(Epoch epoch, List<Loss> losses) {
     public List<String> describe() {
         return losses.stream()
                 .filter(loss -> loss.harm() || loss.equals(losses.getFirst()))
-                .map(Loss::told)
+                .map(Loss::asSentence)
                 .toList();
     }
 }

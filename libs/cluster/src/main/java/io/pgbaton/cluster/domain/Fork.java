@@ -26,7 +26,7 @@ public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
      * last record, or longer, because a node killed in mid-promotion writes WAL of its own [T10].
      */
     public boolean isReachedBy(WalPosition position) {
-        return position.history().timeline() == timeline && whole(position.end());
+        return position.history().timeline() == timeline && coversReplay(position.end());
     }
 
     /**
@@ -34,7 +34,7 @@ public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
      * fork.
      */
     public boolean isBranchedFromBy(TimelineHistory history) {
-        return history.switchPoint(timeline).filter(this::whole).isPresent();
+        return history.switchPoint(timeline).filter(this::coversReplay).isPresent();
     }
 
     /**
@@ -49,7 +49,7 @@ public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
         return left.atLeast(end) ? end : left;
     }
 
-    private boolean whole(Lsn end) {
+    private boolean coversReplay(Lsn end) {
         return replayed == null || end.atLeast(replayed);
     }
 

@@ -63,7 +63,7 @@ public record Rejoin(
         }
     }
 
-    public Rejoin asTold() {
+    public Rejoin asPublished() {
         return new Rejoin(node, epoch, how, lost, at, true, kept);
     }
 

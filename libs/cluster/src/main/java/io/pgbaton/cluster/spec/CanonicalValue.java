@@ -37,7 +37,7 @@ final class CanonicalValue {
         return number.matches("0|[1-9][0-9]{0,17}") ? number : null;
     }
 
-    static @Nullable String truth(String written) {
+    static @Nullable String canonicalBoolean(String written) {
         String word = written.strip().toLowerCase(Locale.ROOT);
         return TRUE.contains(word) ? "true" : FALSE.contains(word) ? "false" : null;
     }

@@ -44,14 +44,14 @@ public enum DocumentKind {
                 return value;
             }
             List<String> known = Arrays.stream(values()).map(kind -> kind.written).toList();
-            String meant =
+            String suggestion =
                     NearestName.to(value, known).map(n -> "; did you mean " + n + "?").orElse("");
             throw new ScalarReader.Refused(
                     "\""
                             + ScalarReader.abbreviate(value)
                             + "\" is not known to this version of pgbaton; use "
                             + String.join(" or ", known)
-                            + meant,
+                            + suggestion,
                     value.strip().equalsIgnoreCase(written) ? written : null);
         };
     }

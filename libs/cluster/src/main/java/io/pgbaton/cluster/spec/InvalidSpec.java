@@ -34,7 +34,7 @@ public final class InvalidSpec extends RuntimeException {
      * @param from the start of the value in the text, counted in code points
      * @param to the end of the value
      */
-    record Correction(int from, int to, String meant) {}
+    record Correction(int from, int to, String suggestion) {}
 
     InvalidSpec(List<Problem> problems, List<Correction> corrections) {
         super(message(problems));
@@ -66,7 +66,7 @@ public final class InvalidSpec extends RuntimeException {
             int from = offsets.of(correction.from());
             // A value with an anchor is reported once for each alias.
             if (from >= copied) {
-                text.append(yaml, copied, from).append(correction.meant());
+                text.append(yaml, copied, from).append(correction.suggestion());
                 copied = offsets.of(correction.to());
             }
         }

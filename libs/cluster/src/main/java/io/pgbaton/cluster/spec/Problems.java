@@ -34,14 +34,14 @@ final class Problems {
     /** Records a rejected value, and its correction if there is an unambiguous one. */
     void add(ScalarNode value, String path, ScalarReader.Refused refusal) {
         add(value.getStartMark().getLine() + 1, path, String.valueOf(refusal.getMessage()));
-        String meant = refusal.meant();
-        if (meant != null) {
+        String suggestion = refusal.suggestion();
+        if (suggestion != null) {
             String anchor = value.getAnchor() == null ? "" : "&" + value.getAnchor() + " ";
             corrections.add(
                     new InvalidSpec.Correction(
                             value.getStartMark().getIndex(),
                             value.getEndMark().getIndex(),
-                            anchor + meant));
+                            anchor + suggestion));
         }
     }
 

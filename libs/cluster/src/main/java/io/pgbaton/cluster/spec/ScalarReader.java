@@ -30,7 +30,7 @@ interface ScalarReader<T> {
     final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private final @Nullable String meant;
+        private final @Nullable String suggestion;
 
         Refused(String reason) {
             this(reason, null);
@@ -39,16 +39,16 @@ interface ScalarReader<T> {
         /**
          * Creates a rejection that may carry a correction.
          *
-         * @param meant the canonical form of the value if its meaning is unambiguous; null
+         * @param suggestion the canonical form of the value if its meaning is unambiguous; null
          *     otherwise
          */
-        Refused(String reason, @Nullable String meant) {
+        Refused(String reason, @Nullable String suggestion) {
             super(reason);
-            this.meant = meant;
+            this.suggestion = suggestion;
         }
 
-        @Nullable String meant() {
-            return meant;
+        @Nullable String suggestion() {
+            return suggestion;
         }
     }
 
@@ -132,7 +132,7 @@ interface ScalarReader<T> {
                                     "\""
                                             + abbreviate(scalar.getValue())
                                             + "\" is neither true nor false",
-                                    CanonicalValue.truth(scalar.getValue()));
+                                    CanonicalValue.canonicalBoolean(scalar.getValue()));
                 };
     }
 
@@ -219,7 +219,7 @@ interface ScalarReader<T> {
                     names(type).stream().filter(name -> !later.containsKey(name)).toList();
             int index = known.indexOf(value);
             if (index < 0) {
-                String meant =
+                String suggestion =
                         NearestName.to(value, known)
                                 .map(n -> "; did you mean " + n + "?")
                                 .orElse("");
@@ -228,7 +228,7 @@ interface ScalarReader<T> {
                                 + abbreviate(value)
                                 + "\" is unknown; use "
                                 + String.join(" or ", known)
-                                + meant,
+                                + suggestion,
                         CanonicalValue.oneOf(known, value));
             }
             return Enum.valueOf(type, value.toUpperCase(Locale.ROOT).replace('-', '_'));

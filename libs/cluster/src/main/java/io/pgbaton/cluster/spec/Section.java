@@ -190,7 +190,7 @@ final class Section {
         entries.forEach(
                 (key, entry) -> {
                     if (!known.contains(key) && !foreign.contains(key)) {
-                        problems.add(entry.line(), path(key), "unknown key; " + meant(key));
+                        problems.add(entry.line(), path(key), "unknown key; " + suggestion(key));
                     }
                 });
     }
@@ -233,7 +233,7 @@ final class Section {
         return entry == null ? line : entry.line();
     }
 
-    private String meant(String key) {
+    private String suggestion(String key) {
         return NearestName.to(key, known)
                 .map(name -> "did you mean " + name + "?")
                 .orElse("valid keys here: " + String.join(", ", known));

@@ -46,7 +46,8 @@ public record UpgradeClusterFile(int from, int to) {
                 add(section, "port", Tag.INT, adjacentPort(DEFAULT_PORT));
             }
         }
-        find(spec, "restart").ifPresent(restart -> words((SequenceNode) value(restart, "command")));
+        find(spec, "restart")
+                .ifPresent(restart -> replaceVersion((SequenceNode) value(restart, "command")));
         find(spec, "backup").ifPresent(backup -> setBackupLocation((MappingNode) backup, cluster));
         return YamlTree.write(root);
     }
@@ -91,7 +92,7 @@ public record UpgradeClusterFile(int from, int to) {
         return Integer.toString(Integer.parseInt(port) ^ 1);
     }
 
-    private void words(SequenceNode command) {
+    private void replaceVersion(SequenceNode command) {
         // Do not match the version number inside an address such as 10.0.0.17.
         Pattern version = Pattern.compile("(?<![\\d.:])" + from + "(?![\\d:]|\\.\\d)");
         List<Node> words = new ArrayList<>();

@@ -264,12 +264,12 @@ public final class EtcdCache implements AutoCloseable {
         }
         if (nowLost) {
             closeWatch();
-            tellLoss();
+            notifyLoss();
         }
         return list;
     }
 
-    private void tellLoss() {
+    private void notifyLoss() {
         try {
             listener.lost();
         } catch (StoreUnavailable e) {

@@ -191,7 +191,7 @@ public record Key<T>(String path, Class<T> type) {
     }
 
     /** Returns the key of the forecast of what would happen if one more component failed. */
-    public static Key<FailureForecast> outlook(String cluster) {
+    public static Key<FailureForecast> forecast(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "outlook", FailureForecast.class);
     }
 

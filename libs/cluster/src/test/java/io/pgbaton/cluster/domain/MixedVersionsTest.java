@@ -28,7 +28,7 @@ class MixedVersionsTest {
 
         // Then
         assertThat(read.noSuccessor()).isTrue();
-        assertThat(read.told())
+        assertThat(read.asSentence())
                 .isEqualTo("If pg1 is lost, no standby can be promoted: pg2 is down.");
     }
 

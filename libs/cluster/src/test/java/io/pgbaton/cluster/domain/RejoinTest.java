@@ -33,7 +33,7 @@ class RejoinTest {
                 new Rejoin("pg1", new Epoch(4), Rejoin.How.REWOUND, lost, Instant.EPOCH, false);
 
         // When
-        Rejoin reported = rejoin.asTold();
+        Rejoin reported = rejoin.asPublished();
 
         // Then
         assertThat(reported)

@@ -68,9 +68,9 @@ final class CallFailed extends RuntimeException {
      */
     boolean surelyNotApplied() {
         return !sent
-                || said("no leader")
-                || said(BUSY)
-                || said("server stopped")
+                || hasServerMessage("no leader")
+                || hasServerMessage(BUSY)
+                || hasServerMessage("server stopped")
                 || isTokenInvalid()
                 || isPermanent();
     }
@@ -88,7 +88,7 @@ final class CallFailed extends RuntimeException {
                     RESOURCE_EXHAUSTED,
                     UNIMPLEMENTED,
                     OUT_OF_RANGE ->
-                    cameFromEtcd() && !said(BUSY) && !isTokenInvalid();
+                    cameFromEtcd() && !hasServerMessage(BUSY) && !isTokenInvalid();
             default -> false;
         };
     }
@@ -119,15 +119,15 @@ final class CallFailed extends RuntimeException {
 
     /** Returns whether the lease named in the request does not exist. */
     boolean leaseNotFound() {
-        return said("requested lease not found");
+        return hasServerMessage("requested lease not found");
     }
 
     /** Returns whether a lease with the requested ID already exists. */
     boolean leaseExists() {
-        return said("lease already exists");
+        return hasServerMessage("lease already exists");
     }
 
-    private boolean said(String text) {
+    private boolean hasServerMessage(String text) {
         return (SERVER + text).equals(status.getDescription());
     }
 

@@ -101,7 +101,7 @@ final class EtcdHealth implements AutoCloseable {
             }
             StoreHealth health = now();
             if (health.quorum() || System.nanoTime() - patientUntil > 0) {
-                tell(health);
+                logChange(health);
             }
         }
     }
@@ -131,7 +131,7 @@ final class EtcdHealth implements AutoCloseable {
                 .toList();
     }
 
-    private void tell(StoreHealth health) {
+    private void logChange(StoreHealth health) {
         if (health.quorum() != reported && running) {
             reported = health.quorum();
             if (reported) {

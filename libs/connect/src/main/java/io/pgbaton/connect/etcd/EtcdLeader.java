@@ -40,7 +40,7 @@ final class EtcdLeader {
      * the leader.
      */
     Optional<String> host() {
-        return findLeader(standings()).map(leader -> leader.channel.endpoint().host());
+        return findLeader(memberStatuses()).map(leader -> leader.channel.endpoint().host());
     }
 
     boolean moveAwayFrom(String host) {
@@ -53,7 +53,7 @@ final class EtcdLeader {
     }
 
     private boolean move(String host) {
-        List<MemberStatus> standings = standings();
+        List<MemberStatus> standings = memberStatuses();
         Optional<MemberStatus> leader = findLeader(standings);
         if (leader.isEmpty()) {
             LOG.warnf(
@@ -89,7 +89,7 @@ final class EtcdLeader {
         return true;
     }
 
-    private List<MemberStatus> standings() {
+    private List<MemberStatus> memberStatuses() {
         List<MemberStatus> standings = new ArrayList<>();
         for (EtcdMember member : members.all()) {
             try {

@@ -72,7 +72,7 @@ final class EtcdLogin extends CallCredentials {
 
     private synchronized CompletableFuture<Metadata> token() {
         CompletableFuture<Metadata> known = login;
-        if (known == null || known.isCompletedExceptionally() && !resting(known)) {
+        if (known == null || known.isCompletedExceptionally() && !isRetryDelayed(known)) {
             CompletableFuture<Metadata> asked = new CompletableFuture<>();
             startedAt = System.nanoTime();
             login = asked;
@@ -82,7 +82,7 @@ final class EtcdLogin extends CallCredentials {
         return known;
     }
 
-    private boolean resting(CompletableFuture<Metadata> failed) {
+    private boolean isRetryDelayed(CompletableFuture<Metadata> failed) {
         return status(failed.exceptionNow()).getCode() == Status.Code.UNAUTHENTICATED
                 && System.nanoTime() - startedAt < PAUSE.toNanos();
     }

@@ -136,7 +136,7 @@ final class EtcdWatch implements AutoCloseable {
         for (List<KeyChange> transaction : transactions.tailMap(next).values()) {
             if (!closed) {
                 last = transaction.getFirst().modRevision();
-                tell(transaction);
+                notifyListener(transaction);
             }
         }
         if (response.getEventsCount() == 0 && !response.getCreated() && !response.getCanceled()) {
@@ -154,7 +154,7 @@ final class EtcdWatch implements AutoCloseable {
                 event.getKv().getModRevision());
     }
 
-    private void tell(List<KeyChange> transaction) {
+    private void notifyListener(List<KeyChange> transaction) {
         try {
             onChange.accept(transaction);
         } catch (RuntimeException e) {

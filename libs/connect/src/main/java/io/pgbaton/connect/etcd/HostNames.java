@@ -92,10 +92,10 @@ final class HostNames extends NameResolverProvider {
                             .thenAccept(
                                     found ->
                                             args.getSynchronizationContext()
-                                                    .execute(() -> tell(found)));
+                                                    .execute(() -> notifyListener(found)));
         }
 
-        private void tell(ResolutionResult found) {
+        private void notifyListener(ResolutionResult found) {
             Listener2 reported = listener;
             if (reported != null) {
                 reported.onResult(found);

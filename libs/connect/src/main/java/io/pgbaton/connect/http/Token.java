@@ -55,13 +55,13 @@ public final class Token {
         Seen last = seen;
         long now = nanoTime.getAsLong();
         if (now - last.at > MAX_AGE.toNanos()) {
-            last = again(last, now);
+            last = reread(last, now);
             seen = last;
         }
         return last.token;
     }
 
-    private Seen again(Seen last, long now) {
+    private Seen reread(Seen last, long now) {
         try {
             return new Seen(read(file), now, null);
         } catch (IllegalArgumentException e) {

@@ -29,7 +29,7 @@ final class RecordingTrustManager extends X509ExtendedTrustManager {
         void run() throws CertificateException;
     }
 
-    private void noted(Check check) throws CertificateException {
+    private void recordRefusal(Check check) throws CertificateException {
         try {
             check.run();
         } catch (CertificateException e) {
@@ -41,19 +41,19 @@ final class RecordingTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
-        noted(() -> trust.checkServerTrusted(chain, type, engine));
+        recordRefusal(() -> trust.checkServerTrusted(chain, type, engine));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
             throws CertificateException {
-        noted(() -> trust.checkServerTrusted(chain, type, socket));
+        recordRefusal(() -> trust.checkServerTrusted(chain, type, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type)
             throws CertificateException {
-        noted(() -> trust.checkServerTrusted(chain, type));
+        recordRefusal(() -> trust.checkServerTrusted(chain, type));
     }
 
     @Override

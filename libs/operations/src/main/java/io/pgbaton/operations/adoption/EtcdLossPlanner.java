@@ -33,7 +33,7 @@ final class EtcdLossPlanner {
         this.spec = spec;
         this.records = records;
         this.against = new TreeMap<>();
-        unreachable.forEach((node, why) -> against.put(node, why + gone()));
+        unreachable.forEach((node, why) -> against.put(node, why + missingNodeAdvice()));
         this.newest =
                 records.values().stream()
                         .map(NodeRecords::newest)
@@ -142,7 +142,7 @@ final class EtcdLossPlanner {
                                 .formatted(own, String.join(", ", missing)));
     }
 
-    private static String gone() {
+    private static String missingNodeAdvice() {
         return "; bring the node back online, or remove it from the cluster file";
     }
 }

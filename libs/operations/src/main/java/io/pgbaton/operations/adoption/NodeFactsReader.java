@@ -88,7 +88,7 @@ public final class NodeFactsReader {
                         .filter(address -> !address.isEmpty())
                         .collect(Collectors.toUnmodifiableSet()),
                 facts.isTrue(0, "schema"),
-                lacking(grants, facts),
+                missingGrants(grants, facts),
                 facts.isTrue(0, "rewindable"));
     }
 
@@ -100,7 +100,7 @@ public final class NodeFactsReader {
         return sql.toString();
     }
 
-    private static List<String> lacking(List<Grants.Grant> grants, Rows facts) {
+    private static List<String> missingGrants(List<Grants.Grant> grants, Rows facts) {
         return IntStream.range(0, grants.size())
                 .filter(i -> !facts.isTrue(0, "grant" + i))
                 .mapToObj(i -> grants.get(i).statement())

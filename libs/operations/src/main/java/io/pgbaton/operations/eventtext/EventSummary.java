@@ -61,7 +61,7 @@ public final class EventSummary {
                                             e.kind().toLowerCase(Locale.ROOT)));
             case RecoveryRefused e -> Optional.of("Refused: " + e.reason() + ".");
             case RecoveryAborted e -> Optional.of("Aborted: " + e.reason() + ".");
-            case NodeRejoined e -> Optional.of(back(e));
+            case NodeRejoined e -> Optional.of(describeRejoin(e));
             case UpgradeAdvanced e -> Optional.of(sentence(e.text(), e.cluster()));
             case PoolPaused e -> Optional.of("Pool " + e.pool() + " paused its clients.");
             case PoolResumed e -> Optional.of("Pool " + e.pool() + " resumed its clients.");
@@ -100,7 +100,7 @@ public final class EventSummary {
                         .formatted(e.primary(), e.n(), String.join(", ", e.voters()));
     }
 
-    private static String back(NodeRejoined e) {
+    private static String describeRejoin(NodeRejoined e) {
         NodeRejoined.Lost lost = e.lost();
         return "%s rejoined as a standby%s."
                 .formatted(

@@ -59,7 +59,7 @@ public record NodeFitness(
         }
 
         /** Returns whether the existing grants allow a failover to change the node. */
-        public boolean suffice() {
+        public boolean allowFailover() {
             return made && needed.isEmpty();
         }
     }

@@ -70,7 +70,7 @@ final class SettingsFitness {
         targets();
         Parameters.LIMITS.forEach(this::checkLimit);
         if (settings.isOffAtNextStart("hot_standby")) {
-            tell(
+            reportSetting(
                     "hot_standby",
                     "hot_standby is off: as a standby it accepts no connections, so a failover cannot"
                             + " use it; "
@@ -152,7 +152,7 @@ final class SettingsFitness {
     private void targets() {
         for (String name : ServerSettings.TARGETS) {
             if (!settings.get(name).next().isEmpty()) {
-                tell(
+                reportSetting(
                         name,
                         "%s is set, perhaps left over from a restore: as a standby it would stop at that target, or fail to start; %s"
                                 .formatted(name, set(name, "")));
@@ -160,7 +160,7 @@ final class SettingsFitness {
         }
         String timeline = settings.get("recovery_target_timeline").next();
         if (!timeline.equals("latest")) {
-            tell(
+            reportSetting(
                     "recovery_target_timeline",
                     "recovery_target_timeline is %s: as a standby it would not follow the next primary; %s"
                             .formatted(timeline, set("recovery_target_timeline", "latest")));
@@ -239,7 +239,7 @@ final class SettingsFitness {
                                     + set("wal_level", "replica")));
             reported.add("wal_level");
         } else if (less && leads()) {
-            tell(
+            reportSetting(
                     "wal_level",
                     "wal_level is lower than the primary's: logical replication would stop after a"
                             + " failover or switchover to it; "
@@ -257,10 +257,10 @@ final class SettingsFitness {
         int others = spec.allNodes().size() - 1;
         // A broken connection lingers for a while alongside its new one. The decider needs two
         // more.
-        few("max_wal_senders", 2L * others + (managedBy == ManagedBy.PGBATON ? 2 : 0));
+        requireAtLeast("max_wal_senders", 2L * others + (managedBy == ManagedBy.PGBATON ? 2 : 0));
         long foreign =
                 fitness.wal().slots().stream().filter(slot -> !isOfAStandby(slot.name())).count();
-        few("max_replication_slots", others + foreign + (spec.sites() == null ? 0 : 1));
+        requireAtLeast("max_replication_slots", others + foreign + (spec.sites() == null ? 0 : 1));
     }
 
     private boolean isOfAStandby(String slot) {
@@ -270,10 +270,10 @@ final class SettingsFitness {
                         .anyMatch(other -> SlotNames.suffix(other.name()).equals(slot));
     }
 
-    private void few(String name, long needed) {
+    private void requireAtLeast(String name, long needed) {
         long there = settings.next(name);
         if (there < needed) {
-            tell(
+            reportSetting(
                     name,
                     "%s is %d, but a primary of this cluster needs at least %d; %s"
                             .formatted(name, there, needed, set(name, String.valueOf(needed))));
@@ -286,7 +286,7 @@ final class SettingsFitness {
      */
     private void checkWalKeepSize() {
         if (managedBy != ManagedBy.PGBATON && settings.bytes("wal_keep_size") == 0) {
-            tell(
+            reportSetting(
                     "wal_keep_size",
                     "wal_keep_size is 0: as an old primary it could not be rewound, and would have to be"
                             + " re-cloned; "
@@ -363,7 +363,7 @@ final class SettingsFitness {
         return Optional.empty();
     }
 
-    private void tell(String setting, String text) {
+    private void reportSetting(String setting, String text) {
         reported.add(setting);
         weak(text);
     }

@@ -103,7 +103,7 @@ final class WalFitness {
     private List<ReadinessFinding> defects() {
         List<ReadinessFinding> found = new ArrayList<>();
         for (WalRetention.Slot slot : wal.slots()) {
-            told(slot).ifPresent(text -> found.add(ReadinessFinding.weak(node, text)));
+            describeSlot(slot).ifPresent(text -> found.add(ReadinessFinding.weak(node, text)));
         }
         if (wal.size() > warningThreshold() && found.isEmpty()) {
             found.add(
@@ -121,7 +121,7 @@ final class WalFitness {
         return Math.max(2 * wanted, wanted + INACTIVE_SLOT_BYTES);
     }
 
-    private Optional<String> told(WalRetention.Slot slot) {
+    private Optional<String> describeSlot(WalRetention.Slot slot) {
         Optional<String> standby = nodeOfSlot(slot.name());
         if (standby.isPresent() && !slot.active()) {
             Optional<String> gone = removedWalMessage(standby.get(), slot);

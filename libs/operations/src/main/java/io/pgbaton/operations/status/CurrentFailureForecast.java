@@ -45,7 +45,7 @@ final class CurrentFailureForecast {
             return noFailover(topology, true, "etcd has older data than the nodes");
         }
         Versioned<FailureForecast> stored =
-                store.get(Key.outlook(cluster))
+                store.get(Key.forecast(cluster))
                         .filter(found -> found.value().epoch().equals(topology.epoch()))
                         .orElse(null);
         if (stored == null

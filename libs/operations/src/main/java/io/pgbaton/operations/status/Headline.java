@@ -113,7 +113,7 @@ public record Headline(Tone tone, String text) {
                             + " is the primary. No failover-coordinator is running, so no failover is"
                             + " possible.");
         }
-        return standing(status, topology);
+        return headlineOfNodes(status, topology);
     }
 
     /**
@@ -174,7 +174,7 @@ public record Headline(Tone tone, String text) {
         return UNRESPONSIVE.contains(node.state().kind());
     }
 
-    private static Headline standing(ClusterStatus status, Topology topology) {
+    private static Headline headlineOfNodes(ClusterStatus status, Topology topology) {
         List<ClusterStatus.NodeLine> gone =
                 status.nodes().stream().filter(Headline::isDownOrUnknown).toList();
         if (gone.stream().anyMatch(node -> node.node().equals(topology.primary()))) {

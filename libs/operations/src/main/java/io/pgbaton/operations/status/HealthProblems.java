@@ -26,7 +26,7 @@ public final class HealthProblems {
         }
         status.alerts().forEach(a -> found.add("alert " + a.alert() + ": " + a.text()));
         found.addAll(parts(status));
-        found.addAll(unrest(status));
+        found.addAll(ongoingChanges(status));
         found.addAll(status.notes());
         return found;
     }
@@ -71,7 +71,7 @@ public final class HealthProblems {
         return topology == null || epoch == null || epoch < topology.epoch().number();
     }
 
-    private static List<String> unrest(ClusterStatus status) {
+    private static List<String> ongoingChanges(ClusterStatus status) {
         List<String> found = new ArrayList<>();
         Topology topology = status.topology();
         if (status.degraded()) {

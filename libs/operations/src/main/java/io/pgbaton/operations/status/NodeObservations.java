@@ -92,7 +92,7 @@ final class NodeObservations {
             case REJECTED -> new NodeCondition(Kind.REJECTS_MONITOR, seenBy);
             case ANSWERED ->
                     lastReportedState()
-                            .map(s -> doing(s, knownPrimary, seenBy))
+                            .map(s -> conditionOf(s, knownPrimary, seenBy))
                             .orElseGet(() -> new NodeCondition(Kind.UP, seenBy));
         };
     }
@@ -133,7 +133,7 @@ final class NodeObservations {
                 && !ended.contains(HeartbeatOutcome.COMMITTED);
     }
 
-    private NodeCondition doing(NodeState state, boolean knownPrimary, String seenBy) {
+    private NodeCondition conditionOf(NodeState state, boolean knownPrimary, String seenBy) {
         Kind kind = state.inRecovery() ? standby(state) : primary(state, knownPrimary);
         String paused = state.inRecovery() && state.replayPaused() ? ", replay paused" : "";
         String pending = state.pendingRestart().isEmpty() ? "" : ", restart pending";

@@ -75,7 +75,7 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
         }
         for (String database : databases) {
             try (Session session = open(dialer, spec, primary, database, timeout)) {
-                findings.addAll(inside(session, database, timeout));
+                findings.addAll(checkDatabase(session, database, timeout));
             } catch (NodeException e) {
                 findings.add(
                         UpgradeFinding.of(
@@ -117,8 +117,8 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
         }
     }
 
-    private static List<UpgradeFinding> inside(Session session, String database, Duration timeout)
-            throws NodeException {
+    private static List<UpgradeFinding> checkDatabase(
+            Session session, String database, Duration timeout) throws NodeException {
         List<UpgradeFinding> findings = new ArrayList<>();
         for (UpgradePrecheck precheck : UpgradePrecheck.values()) {
             if (precheck.hasQueryFor(Scope.DATABASE)) {

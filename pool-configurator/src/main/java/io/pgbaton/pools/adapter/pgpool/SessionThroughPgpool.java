@@ -60,7 +60,7 @@ public final class SessionThroughPgpool {
         Session session = open();
         try {
             ReachedNode reached = ask(session, target);
-            tellVersion(session);
+            reportVersion(session);
             return reached;
         } catch (NodeException e) {
             throw new ConsoleFailure("query through pgpool failed: " + e.getMessage(), e);
@@ -133,7 +133,7 @@ public final class SessionThroughPgpool {
                 rows.isTrue(0, "identified"));
     }
 
-    private void tellVersion(Session session) throws NodeException {
+    private void reportVersion(Session session) throws NodeException {
         if (versionReported) {
             return;
         }

@@ -29,12 +29,12 @@ public final class StoredViaPool implements ViaPool {
 
     @Override
     public void follow(Consumer<Epoch> onRouted) {
-        EtcdCache followed = new EtcdCache(store, key.path(), changes -> tell(onRouted));
+        EtcdCache followed = new EtcdCache(store, key.path(), changes -> notifyRouted(onRouted));
         cache = followed;
         followed.startSyncing(POLL_INTERVAL);
     }
 
-    private void tell(Consumer<Epoch> onRouted) {
+    private void notifyRouted(Consumer<Epoch> onRouted) {
         EtcdCache followed = cache;
         if (followed != null) {
             followed.entryAt(key.path())
