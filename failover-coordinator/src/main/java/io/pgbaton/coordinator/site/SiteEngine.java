@@ -44,7 +44,7 @@ public final class SiteEngine implements Engine {
     private static final Duration TRANSITION_GRACE = Duration.ofSeconds(3);
 
     private final SiteContext site;
-    private final Supplier<ActiveSiteEngine> homes;
+    private final Supplier<ActiveSiteEngine> activeSiteEngines;
     private final StandbySiteMaintenance remoteMaintenance;
     private final OwnRestarts restarts;
     private final ActiveSiteHandover handover;
@@ -60,14 +60,14 @@ public final class SiteEngine implements Engine {
     /**
      * Creates the engine.
      *
-     * @param homes creates the engine that manages this site's nodes; a new one is used for each
-     *     period in which the site is active
+     * @param activeSiteEngines creates the engine that manages this site's nodes; a new one is used
+     *     for each period in which the site is active
      */
     public SiteEngine(
             DeciderContext decider,
             RecoveryContext context,
             JournalStore journalStore,
-            Supplier<ActiveSiteEngine> homes) {
+            Supplier<ActiveSiteEngine> activeSiteEngines) {
         this.site =
                 new SiteContext(
                         decider,
@@ -80,11 +80,11 @@ public final class SiteEngine implements Engine {
                         context.withDialer(decider.dialer()),
                         AlertClock.of(System::nanoTime),
                         decider.routineLogins());
-        this.homes = homes;
-        this.activeSite = homes.get();
+        this.activeSiteEngines = activeSiteEngines;
+        this.activeSite = activeSiteEngines.get();
         this.refusals = new Refusals(context, journalStore);
         this.remoteMaintenance = new StandbySiteMaintenance(site);
-        this.restarts = new OwnRestarts(site);
+        this.restarts = new OwnRestarts(context, System::nanoTime, Thread::startVirtualThread);
         this.handover = new ActiveSiteHandover(site, restarts);
         this.standbyDuties = new StandbySiteDuties(site, restarts, readiness);
         this.takeover = new StandbySiteTakeover(site, readiness, standbyDuties::findings);
@@ -199,7 +199,7 @@ public final class SiteEngine implements Engine {
         refusals = new Refusals(site.recovery(), site.journalStore());
         if (role == SiteReport.Role.FOLLOWS) {
             activeSite.close();
-            activeSite = homes.get();
+            activeSite = activeSiteEngines.get();
             standbyDuties.resetMonitoring();
             siteAlerts.clearActiveSiteAlerts();
         }
