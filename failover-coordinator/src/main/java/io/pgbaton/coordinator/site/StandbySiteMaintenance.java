@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.site;
 
-import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Promise;
@@ -24,7 +23,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -42,15 +40,9 @@ final class StandbySiteMaintenance {
     private static final Duration SLOT_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final SiteContext site;
-    private final Map<String, DivergedNode> diverged = new ConcurrentHashMap<>();
+    private final DivergedNodes diverged = new DivergedNodes(System::nanoTime);
 
     private final Map<String, String> logged = new ConcurrentHashMap<>();
-
-    /**
-     * A remote node that cannot follow an epoch's primary with its current data, with the repair
-     * that it needs and its replay position at the time.
-     */
-    private record DivergedNode(Epoch epoch, Rejoin.How repair, Lsn at) {}
 
     StandbySiteMaintenance(SiteContext site) {
         this.site = site;
@@ -58,18 +50,8 @@ final class StandbySiteMaintenance {
 
     /** Runs one round of maintenance. Called while no journal is open. */
     void runRound(Topology topology, SiteSnapshot snapshot) {
-        diverged.entrySet()
-                .removeIf(
-                        node ->
-                                !node.getValue().epoch().equals(topology.epoch())
-                                        || snapshot.of(node.getKey())
-                                                .filter(
-                                                        state ->
-                                                                !state.replayed()
-                                                                        .equals(
-                                                                                node.getValue()
-                                                                                        .at()))
-                                                .isPresent());
+        diverged.forgetOutdated(
+                topology.epoch(), node -> snapshot.of(node).map(SiteNodeState::replayed));
         NodeAccess access =
                 site.recovery().access(new Promise(topology.epoch(), site.journalStore().token()));
         boolean reported = writeNoteIfOutdated(topology, snapshot, access);
@@ -85,7 +67,7 @@ final class StandbySiteMaintenance {
                                                         .fence(node, site.tasks()::shouldContinue));
                             }
                         });
-        List<String> apart =
+        List<String> notFollowing =
                 snapshot.remoteNodes().entrySet().stream()
                         .filter(
                                 node ->
@@ -93,15 +75,16 @@ final class StandbySiteMaintenance {
                                                 && !node.getValue()
                                                         .follows(topology.epoch(), node.getKey()))
                         .map(Map.Entry::getKey)
+                        .filter(diverged::isRepairDue)
                         .toList();
-        if (!apart.isEmpty()) {
+        if (!notFollowing.isEmpty()) {
             // Repoint one standby at a time: each needs the primary's lock briefly, and never
             // takes it from another session.
             site.runInBackground(
                     "send",
                     REPOINT_INTERVAL,
                     () ->
-                            apart.forEach(
+                            notFollowing.forEach(
                                     node ->
                                             send(
                                                     access,
@@ -155,8 +138,7 @@ final class StandbySiteMaintenance {
      */
     private boolean writeNoteIfOutdated(
             Topology topology, SiteSnapshot snapshot, NodeAccess access) {
-        Map<String, Rejoin.How> repairs = new TreeMap<>();
-        diverged.forEach((node, found) -> repairs.put(node, found.repair()));
+        Map<String, Rejoin.How> repairs = diverged.repairs();
         Optional<SiteNodeState> primary = snapshot.of(topology.primary());
         Optional<SiteNote.Serving> reported =
                 primary.flatMap(state -> state.note(SiteNote.Serving.class));
@@ -230,7 +212,7 @@ final class StandbySiteMaintenance {
                             Rejoin.How.RECLONED);
         }
         if (objection != null && objection.requiredRepair() != null) {
-            diverged.put(node, new DivergedNode(topology.epoch(), objection.requiredRepair(), at));
+            diverged.add(node, topology.epoch(), objection.requiredRepair(), at);
         }
         String outcome = objection == null ? "repointed to " + topology.primary() : objection.why();
         if (!outcome.equals(logged.put(node, outcome))) {
