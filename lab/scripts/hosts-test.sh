@@ -14,7 +14,17 @@ step() { say "hosts: $1"; }
 fail() {
     say "hosts: $1"
     tail -n 40 "$log" >&2
+    save_journals
     exit 1
+}
+
+# The hosts are removed when the test ends, together with their logs.
+save_journals() {
+    local name
+    for name in $(grep -o '^db[0-9]*' "$hosts/inventory.ini"); do
+        timeout 30 "$here/pgbaton" hosts sh "$name" journalctl --no-pager --output=short-iso >"$here/target/hosts-journal-$name.log" 2>&1 || :
+    done
+    say "hosts: the journals are in $here/target/hosts-journal-*.log"
 }
 
 # Leave out backups and the shared address: a machine with two cores cannot run more services.
