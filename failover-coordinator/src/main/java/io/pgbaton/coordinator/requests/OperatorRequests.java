@@ -80,9 +80,7 @@ public final class OperatorRequests {
         return switchovers.handleRequest(topology, judgement, evidence);
     }
 
-    /**
-     * Ends the hold of an in-place restart if the primary has failed for another reason.
-     */
+    /** Ends the hold of an in-place restart if the primary has failed for another reason. */
     public void releaseRestartHold(Topology topology, Judgement judgement) {
         restarts.releaseIfPrimaryFailed(topology, judgement);
     }

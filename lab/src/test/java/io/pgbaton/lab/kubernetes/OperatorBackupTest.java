@@ -255,8 +255,12 @@ abstract class OperatorBackupTest {
     @Order(7)
     void shouldRecoverALostClusterFromItsOwnBackups() {
         // When
+        long began = System.nanoTime();
         ORDERS.edit("restore: { cluster: orders, optional: true }");
         ORDERS.awaitSettled();
+        System.out.printf(
+                "recovery from the repository: Healthy after %d s%n",
+                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began));
 
         // Then
         assertThat(ORDERS.sql("table steps")).containsExactly("before", "after");
