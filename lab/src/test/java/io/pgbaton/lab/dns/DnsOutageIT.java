@@ -236,6 +236,7 @@ class DnsOutageIT {
         String primary = CLUSTER.topology().primary();
         String address = CLUSTER.lab().node(primary).address();
         String standby = CLUSTER.topology().rule().voters().first();
+        String decider = CLUSTER.etcd().get(Key.decider(LabClusterFile.CLUSTER)).orElseThrow().id();
         try (Connection connection = CLUSTER.lab().node(standby).connect(Role.CONTROL, "postgres");
                 Statement statement = connection.createStatement()) {
             ResultSet row =
@@ -252,9 +253,11 @@ class DnsOutageIT {
                     NamedCluster.TIMEOUT,
                     () -> !named.streamsFrom(standby, address));
 
-            // When
+            // When: the decider dies between writing the file and reloading it
             statement.execute(set + Sql.literal(wanted));
+            CLUSTER.lab().kill(decider);
         }
+        CLUSTER.lab().start(decider);
 
         // Then
         named.awaitFollowedAt(primary, address);
