@@ -179,10 +179,13 @@ add_packages() {
 lacks() {
     local tool
     for tool in "$@"; do
-        [[ -x $toolbox/usr/bin/$tool || -x $toolbox/usr/sbin/$tool ]] || return 0
+        is_installed "$toolbox/usr/bin/$tool" || is_installed "$toolbox/usr/sbin/$tool" || return 0
     done
     return 1
 }
+
+# is_installed PROGRAM: a symbolic link is not followed, because an absolute one would lead out of the toolbox, to this machine's programs.
+is_installed() { [[ -L $1 || -x $1 ]]; }
 
 check_host_packages() {
     local missing=() tool
@@ -211,15 +214,20 @@ build_toolbox() {
     step "$log" "2/3 installing PostgreSQL 17, Patroni, etcd, PgBouncer, pgpool-II, pgBackRest, JDK 25, about half a minute" \
         unshare --mount --propagation private bash -c "$(declare -f install_packages); install_packages \"\$@\"" - "$new" "${packages[@]}"
     say "toolbox: 3/3 checking the installation"
-    local needed
-    for needed in usr/lib/postgresql/17/bin/postgres usr/bin/etcd usr/sbin/pgbouncer usr/sbin/pgpool usr/bin/patroni \
-        usr/bin/pgbackrest usr/bin/tini usr/bin/javac; do
-        [[ -e $new/$needed ]] || die "the new toolbox is missing $needed." "Full log: $log"
-    done
+    check_toolbox "$new" "$log"
     date -u +%FT%TZ >"$new/etc/pgbaton-toolbox"
     mv -- "$new" "$toolbox"
     trap - EXIT INT TERM HUP
     say "toolbox ready"
+}
+
+# check_toolbox ROOT LOG: exits unless the main programs are installed.
+check_toolbox() {
+    local needed
+    for needed in usr/bin/javac usr/lib/postgresql/17/bin/postgres usr/bin/etcd usr/sbin/pgbouncer usr/sbin/pgpool usr/bin/patroni \
+        usr/bin/pgbackrest usr/bin/tini; do
+        is_installed "$1/$needed" || die "the new toolbox is missing $needed." "Full log: $2"
+    done
 }
 
 ensure_debootstrap() {

@@ -152,6 +152,14 @@ expect "a PGBATON_JDK that is not a JDK" \
     "PGBATON_JDK=$work/few: this is not a JDK|unset PGBATON_JDK" \
     env PGBATON_JDK="$work/few" "$here/pgbaton" packages
 
+# javac is an absolute link, whose target exists only inside the toolbox.
+mkdir -p "$work/partial/usr/bin"
+ln -s /only/inside/javac "$work/partial/usr/bin/javac"
+# shellcheck disable=SC2016 # expands in the child
+expect "an incomplete toolbox, on a machine without a JDK" \
+    "the new toolbox is missing usr/lib/postgresql/17/bin/postgres|Full log: setup.log" \
+    bash -c 'here=$1 && . "$1/lab/scripts/common.sh" && . "$1/lab/scripts/toolbox.sh" && check_toolbox "$2" setup.log' - "$here" "$work/partial"
+
 # A checkout without the real one's Maven and libraries. The toolbox exists, because the earlier tests ran in it.
 cp -r -- "$here/mvnw" "$here/.mvn" "$here/packages" "$work/door/"
 expect "packages of a clone where nothing was built yet" \
