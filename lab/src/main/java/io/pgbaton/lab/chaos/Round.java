@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -108,12 +109,14 @@ final class Round {
                 fault.lost().filter(_ -> planned.size() == 1).ifPresent(lost::add);
             }
             boolean[] served = {false};
+            Instant[] faultsEnded = {Instant.MIN};
             long begin = System.nanoTime();
             schedule.run(
                     history::note,
                     () -> !watch.topology().epoch().equals(before.epoch()) && load.served(),
                     () -> {
                         served[0] = load.served();
+                        faultsEnded[0] = Instant.now();
                         lost.forEach(
                                 part ->
                                         forecast.verify(part, () -> load.awaitService(SERVICE))
@@ -129,7 +132,7 @@ final class Round {
             Optional<HistoryJudgement> judgement = judge(history, load, after);
             List<Refusal> refusals = watch.refusals();
             violations.addAll(RefusalCheck.check(refusals, broken));
-            checkNeedlessFailover(before, after);
+            checkNeedlessFailover(before, after, faultsEnded[0]);
             return new RoundResult(
                     number,
                     struck,
@@ -196,16 +199,22 @@ final class Round {
         }
     }
 
-    private void checkNeedlessFailover(Topology before, Topology after) {
-        // The last etcd member can still accept the journal for the killed primary, and commit it
-        // once the others are back. The next decider then re-adopts the primary.
-        boolean readopted =
-                before.primary().equals(after.primary())
-                        && planned.stream()
-                                .anyMatch(fault -> fault.kind() == FaultKind.RESTART_WITHOUT_ETCD);
+    /**
+     * Returns whether the last recovery began while the primary was restarted without etcd. The
+     * last etcd member can still accept the journal for the killed primary, and commit it once the
+     * others are back. The next decider then has to finish that recovery.
+     */
+    private boolean recoveryBeganWithoutEtcd(Instant faultsEnded) {
+        return planned.stream().anyMatch(fault -> fault.kind() == FaultKind.RESTART_WITHOUT_ETCD)
+                && etcd.get(Key.recovery(LabClusterFile.CLUSTER))
+                        .filter(journal -> journal.began().isBefore(faultsEnded))
+                        .isPresent();
+    }
+
+    private void checkNeedlessFailover(Topology before, Topology after, Instant faultsEnded) {
         if (!before.epoch().equals(after.epoch())
-                && !readopted
-                && planned.stream().noneMatch(fault -> fault.kind().mayMove())) {
+                && planned.stream().noneMatch(fault -> fault.kind().mayMove())
+                && !recoveryBeganWithoutEtcd(faultsEnded)) {
             violations.add(
                     new Violation(
                             Kind.NEEDLESS_FAILOVER,
