@@ -90,11 +90,11 @@ class PipelineCommandsTest {
         List<MatchResult> calls = ENTRY.matcher(text(pipeline)).results().toList();
 
         // Then
-        assertThat(calls).extracting(call -> call.group(1)).containsExactly("dist", "demo");
+        assertThat(calls).extracting(call -> call.group(1)).containsExactly("dist", "test", "demo");
         for (MatchResult call : calls) {
             assertThat(usage)
                     .filteredOn(line -> line.startsWith("  " + call.group(1) + " "))
-                    .anySatisfy(line -> assertThat(line).contains(options(call)));
+                    .anySatisfy(line -> assertThat(options(call)).allMatch(line::contains));
         }
     }
 
