@@ -311,7 +311,7 @@ public final class Lab implements AutoCloseable {
     private void startStopped(String host, Predicate<Server> wanted) {
         for (Server server : hosts.on(host)) {
             if (wanted.test(server) && processes.pid(server.name(), host).isEmpty()) {
-                starting.again(server);
+                starting.restart(server);
             }
         }
     }
@@ -321,7 +321,7 @@ public final class Lab implements AutoCloseable {
      * this lab, but are not included in {@link #nodes} and {@link #hosts}.
      */
     public void startFurther(List<PostgresServer> nodes, PgBouncerServer pool) {
-        starting.further(nodes, pool);
+        starting.startAdditionalCluster(nodes, pool);
     }
 
     /**
@@ -524,7 +524,7 @@ public final class Lab implements AutoCloseable {
     private synchronized void destroy(boolean cleanly) {
         if (!starting.stop() && cleanly) {
             if (plan.training() && !plan.services().isEmpty()) {
-                command().learn(etcdEndpoints(), servers.postgres().getFirst().name());
+                command().trainCache(etcdEndpoints(), servers.postgres().getFirst().name());
             }
             new Recordings(groups, processes).keep(servers.all(), progress);
         }
@@ -537,7 +537,7 @@ public final class Lab implements AutoCloseable {
             dns.close();
             dns = null;
         }
-        AotCache.tidy(run);
+        AotCache.deleteIncomplete(run);
         firewall.healAll();
         if (plan.has(LabPlan.Extra.TWO_SITES) && firewall.allowed()) {
             // Successive test labs reuse the same network namespace.

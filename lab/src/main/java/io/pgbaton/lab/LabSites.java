@@ -55,12 +55,12 @@ public final class LabSites {
                         .toList();
         down.stream()
                 .filter(server -> server.isInfrastructure() && !(server instanceof PostgresServer))
-                .forEach(starting::again);
+                .forEach(starting::restart);
         down.stream()
                 .filter(PostgresServer.class::isInstance)
                 .map(Server::name)
                 .forEach(lab::restart);
-        down.stream().filter(server -> !server.isInfrastructure()).forEach(starting::again);
+        down.stream().filter(server -> !server.isInfrastructure()).forEach(starting::restart);
     }
 
     /** Drops all packets between the sites, including those of open connections. */

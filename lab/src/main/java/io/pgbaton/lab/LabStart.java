@@ -90,22 +90,22 @@ final class LabStart {
                 () -> groups.network().populated());
         List<Server> foundations = all.stream().filter(Server::isInfrastructure).toList();
         List<Server> services = all.stream().filter(server -> !server.isInfrastructure()).toList();
-        together(foundations, progress);
+        startInParallel(foundations, progress);
         awaitStreams(servers.postgres());
-        together(services, progress);
+        startInParallel(services, progress);
         underWay = false;
     }
 
     /** Starts the servers of an additional cluster, whose first node is its primary. */
-    void further(List<PostgresServer> nodes, Server pool) {
+    void startAdditionalCluster(List<PostgresServer> nodes, Server pool) {
         nodes.forEach(LabStart::requireFreePorts);
-        together(List.copyOf(nodes), text -> {});
+        startInParallel(List.copyOf(nodes), text -> {});
         awaitStreams(nodes);
-        together(List.of(pool), text -> {});
+        startInParallel(List.of(pool), text -> {});
     }
 
     /** Starts a server that ran before. */
-    void again(Server server) {
+    void restart(Server server) {
         launch(server);
     }
 
@@ -137,7 +137,7 @@ final class LabStart {
         }
     }
 
-    private void together(List<Server> servers, Consumer<String> progress) {
+    private void startInParallel(List<Server> servers, Consumer<String> progress) {
         long begin = System.nanoTime();
         CountDownLatch passwords =
                 new CountDownLatch((int) servers.stream().filter(LabStart::isFirstPrimary).count());
@@ -210,7 +210,7 @@ final class LabStart {
                         () -> processes.pid(server.name(), server.host()).isPresent());
         Await.until(
                 server.name() + " to be ready (log: " + RunFolder.seenFromOutside(log) + ")",
-                server.patience(),
+                server.startTimeout(),
                 server.isInfrastructure() ? SERVER_POLL_INTERVAL : SERVICE_POLL_INTERVAL,
                 () -> {
                     if (!process.isAlive()) {

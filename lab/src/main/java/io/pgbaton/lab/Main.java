@@ -27,11 +27,11 @@ public final class Main {
         System.exit(
                 new CommandLine(new Main())
                         .setCaseInsensitiveEnumValuesAllowed(true)
-                        .setExecutionExceptionHandler(Main::tell)
+                        .setExecutionExceptionHandler(Main::reportFailure)
                         .execute(arguments));
     }
 
-    private static int tell(
+    private static int reportFailure(
             Exception failure, CommandLine commandLine, CommandLine.ParseResult parsed)
             throws Exception {
         LabFailure reported =

@@ -25,7 +25,7 @@ class DegradedAlertTest {
         alert.check(rule(1));
 
         // Then
-        told(1);
+        awaitEvents(1);
         assertThat(fixture.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
@@ -41,13 +41,13 @@ class DegradedAlertTest {
     void shouldBeCriticalIfCommitsWaitForNoStandby() {
         // Given
         alert.check(rule(1));
-        told(1);
+        awaitEvents(1);
 
         // When
         alert.check(rule(0));
 
         // Then
-        told(2);
+        awaitEvents(2);
         assertThat(fixture.reported.getLast())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
@@ -61,14 +61,14 @@ class DegradedAlertTest {
     void shouldResolveOnceTheRuleIsNoLongerDegraded() {
         // Given
         alert.check(rule(0));
-        told(1);
+        awaitEvents(1);
 
         // When
         alert.check(rule(2));
         alert.check(rule(2));
 
         // Then
-        told(2);
+        awaitEvents(2);
         assertThat(fixture.reported.getLast()).isInstanceOf(AlertResolved.class);
     }
 
@@ -76,13 +76,13 @@ class DegradedAlertTest {
     void shouldResolveAnAlertThatAPredecessorRaised() {
         // Given
         alert.check(rule(1));
-        told(1);
+        awaitEvents(1);
 
         // When
         new DegradedAlert(fixture.alerting()).check(rule(2));
 
         // Then
-        told(2);
+        awaitEvents(2);
         assertThat(fixture.reported.getLast()).isInstanceOf(AlertResolved.class);
     }
 
@@ -95,7 +95,7 @@ class DegradedAlertTest {
         assertThat(fixture.reported).isEmpty();
     }
 
-    private void told(int events) {
+    private void awaitEvents(int events) {
         await().untilAsserted(() -> assertThat(fixture.reported).hasSize(events));
     }
 

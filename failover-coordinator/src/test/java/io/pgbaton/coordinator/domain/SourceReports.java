@@ -43,7 +43,7 @@ public record SourceReports(List<Vantage> vantages, List<Voter> voters, Other ot
         RESTARTS,
         RESTARTS_FOR_LONG;
 
-        private void say(EvidenceBuilder seen, String vantage) {
+        private void addTo(EvidenceBuilder seen, String vantage) {
             switch (this) {
                 case ABSENT -> {}
                 case COMMITS -> answered(seen, vantage, HeartbeatOutcome.COMMITTED);
@@ -81,7 +81,7 @@ public record SourceReports(List<Vantage> vantages, List<Voter> voters, Other ot
         STREAMS,
         STREAMS_AND_DRY;
 
-        private void say(EvidenceBuilder seen, String voter) {
+        private void addTo(EvidenceBuilder seen, String voter) {
             switch (this) {
                 case UNREACHABLE -> {}
                 case CUT_OFF -> seen.cutOff(voter);
@@ -98,7 +98,7 @@ public record SourceReports(List<Vantage> vantages, List<Voter> voters, Other ot
         OLD_PRIMARY,
         SECOND_PRIMARY;
 
-        private void say(EvidenceBuilder seen) {
+        private void addTo(EvidenceBuilder seen) {
             if (this != QUIET) {
                 seen.state("pg4", writable(this == OLD_PRIMARY ? 1 : 2), "a", "b", "c");
             }
@@ -164,12 +164,12 @@ public record SourceReports(List<Vantage> vantages, List<Voter> voters, Other ot
     public Evidence evidence() {
         EvidenceBuilder seen = new EvidenceBuilder();
         for (int i = 0; i < vantages.size(); i++) {
-            vantages.get(i).say(seen, VANTAGES.get(i));
+            vantages.get(i).addTo(seen, VANTAGES.get(i));
         }
         for (int i = 0; i < voters.size(); i++) {
-            voters.get(i).say(seen, VOTERS.get(i));
+            voters.get(i).addTo(seen, VOTERS.get(i));
         }
-        other.say(seen);
+        other.addTo(seen);
         return seen.evidence();
     }
 }

@@ -48,7 +48,7 @@ sealed interface Call {
 
         /** Returns whether the statement waits for a condition. */
         boolean waits() {
-            return statement.patience() != ModelServer.OnTimeout.NONE;
+            return statement.onTimeout() != ModelServer.OnTimeout.NONE;
         }
 
         /** Returns whether the statement changes anything. */
@@ -93,7 +93,7 @@ sealed interface Call {
     record Write(String path, long expected, @Nullable String json, boolean leased) {
         @Override
         public String toString() {
-            return Etcd.told(path, json);
+            return Etcd.describe(path, json);
         }
     }
 }

@@ -112,7 +112,7 @@ final class CallResponses {
         }
         ModelServer.Statement statement = call.statement();
         int node = world.cluster.index(call.node());
-        boolean answers = late && statement.patience() == ModelServer.OnTimeout.ANSWERS;
+        boolean answers = late && statement.onTimeout() == ModelServer.OnTimeout.ANSWERS;
         Reply reply = execute(new ModelServer.Sent(world, node, proc, call, answers));
         return reply == null && late ? ModelServer.silent() : reply;
     }
@@ -174,12 +174,13 @@ final class CallResponses {
         }
         List<Store.RawEntry> reported = new ArrayList<>();
         for (Store.RawEntry entry : truth.entries()) {
-            reported.add(told(world.cluster.setup, proc.execution().task(), entry, variant));
+            reported.add(
+                    responseEntry(world.cluster.setup, proc.execution().task(), entry, variant));
         }
         return new Reply.Listed(new Store.Snapshot(truth.revision(), reported));
     }
 
-    private static Store.RawEntry told(
+    private static Store.RawEntry responseEntry(
             WorldSetup setup, Task task, Store.RawEntry entry, int variant) {
         Object value = null;
         if (entry.path().equals(Key.topology(WorldSetup.CLUSTER).path())) {

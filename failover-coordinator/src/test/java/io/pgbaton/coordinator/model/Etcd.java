@@ -324,7 +324,7 @@ final class Etcd {
     }
 
     /** Describes a write for a trace. */
-    static String told(String path, @Nullable String json) {
+    static String describe(String path, @Nullable String json) {
         if (json != null && path.equals(Key.recovery(WorldSetup.CLUSTER).path())) {
             Journal journal = value(json, Journal.class);
             Journal.Candidate candidate = journal.candidate();

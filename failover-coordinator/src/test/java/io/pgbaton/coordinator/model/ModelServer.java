@@ -46,7 +46,7 @@ final class ModelServer {
      * @param effect executes the statement and returns its result, or null if its condition is not
      *     yet true
      */
-    record Statement(Sort sort, OnTimeout patience, Effect effect) {}
+    record Statement(Sort sort, OnTimeout onTimeout, Effect effect) {}
 
     /** The effect of a statement on a node. */
     @FunctionalInterface
@@ -182,8 +182,8 @@ final class ModelServer {
         return new Statement(Sort.LOOK, OnTimeout.NONE, effect);
     }
 
-    static Statement waits(OnTimeout patience, Effect effect) {
-        return new Statement(Sort.LOOK, patience, effect);
+    static Statement waits(OnTimeout onTimeout, Effect effect) {
+        return new Statement(Sort.LOOK, onTimeout, effect);
     }
 
     static Statement quiet(Effect effect) {

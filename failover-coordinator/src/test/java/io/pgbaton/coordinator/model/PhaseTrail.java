@@ -38,7 +38,7 @@ final class PhaseTrail {
     private void reached(Epoch epoch, RecoveryPhase phase) {
         RecoveryPhase before = at.put(epoch, phase);
         if (before != phase) {
-            taken.add(told(before, phase));
+            taken.add(transition(before, phase));
         }
     }
 
@@ -52,7 +52,7 @@ final class PhaseTrail {
      *
      * @param from the previous phase, or null at the start of an epoch
      */
-    static String told(@Nullable RecoveryPhase from, RecoveryPhase to) {
+    static String transition(@Nullable RecoveryPhase from, RecoveryPhase to) {
         return (from == null ? "[*]" : from.name()) + " --> " + to;
     }
 }

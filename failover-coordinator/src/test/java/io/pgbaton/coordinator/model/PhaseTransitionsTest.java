@@ -49,7 +49,7 @@ class PhaseTransitionsTest {
 
         // When
         for (RecoveryPhase from : RecoveryPhase.values()) {
-            from.next().forEach(to -> allowed.add(PhaseTrail.told(from, to)));
+            from.next().forEach(to -> allowed.add(PhaseTrail.transition(from, to)));
         }
 
         // Then

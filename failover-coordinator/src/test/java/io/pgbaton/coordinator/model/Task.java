@@ -131,7 +131,7 @@ record Task(
             journalStore.load();
             Object ended = decide(run, journalStore);
             if (ended instanceof Outcome outcome) {
-                tell(journalStore, outcome);
+                recordOutcome(journalStore, outcome);
             }
             return String.valueOf(ended);
         } catch (NodeException | SwitchoverAborted | RuntimeException e) {
@@ -186,7 +186,7 @@ record Task(
     /**
      * Stores or clears the refusal as {@code Refusals} does, because {@code node prepare} reads it.
      */
-    private static void tell(JournalStore journalStore, Outcome outcome) {
+    private static void recordOutcome(JournalStore journalStore, Outcome outcome) {
         switch (outcome) {
             case Outcome.Sealed sealed -> {
                 if (journalStore.notices().refusal().isPresent()) {

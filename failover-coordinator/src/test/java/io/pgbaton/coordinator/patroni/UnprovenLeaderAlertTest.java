@@ -27,7 +27,7 @@ class UnprovenLeaderAlertTest {
         alert.recordUnproven("pg2 does not answer", false);
 
         // Then
-        told(1);
+        awaitEvents(1);
         assertThat(fixture.reported.getFirst())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
@@ -44,7 +44,7 @@ class UnprovenLeaderAlertTest {
         alert.recordUnproven("Patroni is paused", true);
 
         // Then
-        told(1);
+        awaitEvents(1);
     }
 
     @Test
@@ -69,17 +69,17 @@ class UnprovenLeaderAlertTest {
         alert.recordUnproven("nobody has the key", false);
         pass(UnprovenLeaderAlert.TIMEOUT);
         alert.recordUnproven("nobody has the key", false);
-        told(1);
+        awaitEvents(1);
 
         // When
         new UnprovenLeaderAlert(fixture.alerting(), () -> nanos).clear();
 
         // Then
-        told(2);
+        awaitEvents(2);
         assertThat(fixture.reported.getLast()).isInstanceOf(AlertResolved.class);
     }
 
-    private void told(int events) {
+    private void awaitEvents(int events) {
         await().untilAsserted(() -> assertThat(fixture.reported).hasSize(events));
     }
 

@@ -59,13 +59,14 @@ class InactiveSideNodesTest {
         assertThat(restarted).containsExactly("pg1-18");
         assertThat(
                         nodes.restartAndDescribePending(
-                                finished, SIDE, told(Step.WORKING), Step.REMOVED))
+                                finished, SIDE, progressWith(Step.WORKING), Step.REMOVED))
                 .isEqualTo("pg1-18 deletes its data");
         assertThat(
                         nodes.restartAndDescribePending(
-                                finished, SIDE, told(Step.REMOVED), Step.REMOVED))
+                                finished, SIDE, progressWith(Step.REMOVED), Step.REMOVED))
                 .isEmpty();
-        assertThat(nodes.describeUndeletedData(finished, SIDE, told(Step.REMOVED))).isEmpty();
+        assertThat(nodes.describeUndeletedData(finished, SIDE, progressWith(Step.REMOVED)))
+                .isEmpty();
     }
 
     /** The node's host may be permanently lost. */
@@ -74,7 +75,7 @@ class InactiveSideNodesTest {
         // Given
         problem = Optional.of("no route to host1");
         MajorUpgrade cancelled = order().withState(State.REMOVING, null);
-        Map<String, UpgradeProgress> reported = told(Step.READY);
+        Map<String, UpgradeProgress> reported = progressWith(Step.READY);
 
         // When
         String first = nodes.restartAndDescribePending(cancelled, SIDE, reported, Step.REMOVED);
@@ -117,9 +118,9 @@ class InactiveSideNodesTest {
         String building =
                 nodes.restartAndDescribePending(order(), SIDE, only(Step.READY), Step.READY);
         List<String> whileBuilding = List.copyOf(restarted);
-        nodes.restartAndDescribePending(cancelled, SIDE, told(Step.READY), Step.REMOVED);
+        nodes.restartAndDescribePending(cancelled, SIDE, progressWith(Step.READY), Step.REMOVED);
         nanos += Duration.ofMinutes(2).toNanos();
-        nodes.restartAndDescribePending(cancelled, SIDE, told(Step.READY), Step.REMOVED);
+        nodes.restartAndDescribePending(cancelled, SIDE, progressWith(Step.READY), Step.REMOVED);
 
         // Then
         assertThat(building).isEqualTo("pg1-18 has not started yet");
@@ -160,7 +161,7 @@ class InactiveSideNodesTest {
         return Map.of("pg2-18", node("pg2-18", step));
     }
 
-    private static Map<String, UpgradeProgress> told(Step step) {
+    private static Map<String, UpgradeProgress> progressWith(Step step) {
         return Map.of("pg1-18", node("pg1-18", step), "pg2-18", node("pg2-18", Step.REMOVED));
     }
 

@@ -66,11 +66,11 @@ final class AppendClients implements AutoCloseable {
 
     /** Waits until each client has received the given number of additional responses. */
     void awaitAnswers(int more, Duration timeout) {
-        awaitAnswers(afterwards(more), timeout);
+        awaitAnswers(responseCountsPlus(more), timeout);
     }
 
     /** Returns each client's current response count plus the given number. */
-    List<Integer> afterwards(int more) {
+    List<Integer> responseCountsPlus(int more) {
         return answered.stream().map(count -> count.get() + more).toList();
     }
 
@@ -109,7 +109,7 @@ final class AppendClients implements AutoCloseable {
                 Lists lists = new Lists(connection, history, client, route);
                 boolean connected = true;
                 while (!stopping && connected) {
-                    connected = once(lists, random);
+                    connected = sendRandomRequest(lists, random);
                     if (connected) {
                         own.incrementAndGet();
                         LockSupport.parkNanos(THINK_TIME.toNanos());
@@ -122,7 +122,7 @@ final class AppendClients implements AutoCloseable {
         }
     }
 
-    private boolean once(Lists lists, RandomGenerator random) {
+    private boolean sendRandomRequest(Lists lists, RandomGenerator random) {
         if (random.nextInt(10) < 6) {
             return lists.append(pick(random, appends.incrementAndGet()));
         }

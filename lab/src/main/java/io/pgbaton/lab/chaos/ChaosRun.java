@@ -235,7 +235,7 @@ public final class ChaosRun {
                         .formatted(
                                 seed,
                                 result.number(),
-                                result.struck(),
+                                result.injected(),
                                 result.violations().stream()
                                         .map(Violation::toString)
                                         .collect(Collectors.joining("\n")),

@@ -87,7 +87,7 @@ public record FaultPlan(long seed, List<List<PlannedFault>> rounds) {
             round.add(planned(first, Duration.ZERO, random));
             if (left > 1) {
                 second.apply(first)
-                        .ifPresent(other -> round.add(planned(other, soon(random), random)));
+                        .ifPresent(other -> round.add(planned(other, shortDelay(random), random)));
             }
             left -= round.size();
             rounds.add(round);
@@ -113,7 +113,7 @@ public record FaultPlan(long seed, List<List<PlannedFault>> rounds) {
         return bag.removeLast();
     }
 
-    private static Duration soon(Random random) {
+    private static Duration shortDelay(Random random) {
         return Duration.ofMillis(random.nextInt(1500));
     }
 

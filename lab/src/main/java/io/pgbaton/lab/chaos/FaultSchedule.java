@@ -24,7 +24,7 @@ final class FaultSchedule {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final List<Planned> waiting = new ArrayList<>();
-    private final List<Struck> struck = new ArrayList<>();
+    private final List<Injected> injected = new ArrayList<>();
 
     /**
      * The removals in progress. They run in the background, because a killed service takes seconds
@@ -43,7 +43,7 @@ final class FaultSchedule {
      *
      * @param until the {@code System.nanoTime()} at which it is removed
      */
-    private record Struck(Planned planned, long until) {}
+    private record Injected(Planned planned, long until) {}
 
     /** Adds a fault. */
     void add(PlannedFault plan, Fault fault) {
@@ -62,30 +62,30 @@ final class FaultSchedule {
     void run(Consumer<String> notes, BooleanSupplier over, Runnable beforeLastUndo) {
         long begin = System.nanoTime();
         try {
-            while (!waiting.isEmpty() || !struck.isEmpty()) {
+            while (!waiting.isEmpty() || !injected.isEmpty()) {
                 long strikesIn = waiting.isEmpty() ? Long.MAX_VALUE : strikesIn(begin);
-                Optional<Struck> past = past(over);
+                Optional<Injected> past = dueForRemoval(over);
                 if (strikesIn <= 0) {
-                    strike(notes);
+                    inject(notes);
                 } else if (past.isPresent()) {
-                    if (waiting.isEmpty() && struck.size() == 1) {
+                    if (waiting.isEmpty() && injected.size() == 1) {
                         beforeLastUndo.run();
                     }
-                    struck.remove(past.get());
+                    injected.remove(past.get());
                     notes.accept("undo: " + past.get().planned().name());
-                    undoing.add(aside(past.get().planned().fault()::undo));
+                    undoing.add(runInBackground(past.get().planned().fault()::undo));
                 } else {
                     pause(strikesIn);
                 }
             }
             undoing.forEach(PendingStarts::join);
         } catch (LabFailure e) {
-            List.copyOf(struck).forEach(one -> one.planned().fault().undo());
+            List.copyOf(injected).forEach(one -> one.planned().fault().undo());
             throw e;
         }
     }
 
-    private static Future<?> aside(Runnable work) {
+    private static Future<?> runInBackground(Runnable work) {
         FutureTask<?> task = new FutureTask<>(work, null);
         Thread.ofPlatform().daemon().name("undo").start(task);
         return task;
@@ -95,25 +95,25 @@ final class FaultSchedule {
         return begin + waiting.getFirst().plan().delay().toNanos() - System.nanoTime();
     }
 
-    private void strike(Consumer<String> notes) {
+    private void inject(Consumer<String> notes) {
         Planned next = waiting.removeFirst();
         notes.accept(next.name());
         // Register the fault first, so that it is undone even if the injection fails halfway.
-        struck.add(new Struck(next, Long.MAX_VALUE));
-        next.fault().strike();
-        struck.removeLast();
-        struck.add(new Struck(next, System.nanoTime() + next.plan().lasts().toNanos()));
+        injected.add(new Injected(next, Long.MAX_VALUE));
+        next.fault().inject();
+        injected.removeLast();
+        injected.add(new Injected(next, System.nanoTime() + next.plan().lasts().toNanos()));
     }
 
     /** Returns an active fault that is due for removal. */
-    private Optional<Struck> past(BooleanSupplier over) {
+    private Optional<Injected> dueForRemoval(BooleanSupplier over) {
         long now = System.nanoTime();
-        return struck.stream()
+        return injected.stream()
                 .filter(one -> now - one.until() >= 0)
                 .findFirst()
                 .or(
                         () ->
-                                struck.stream()
+                                injected.stream()
                                         .filter(one -> one.planned().plan().brief())
                                         .findFirst()
                                         .filter(one -> over.getAsBoolean()));

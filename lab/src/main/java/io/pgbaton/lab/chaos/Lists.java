@@ -98,7 +98,7 @@ record Lists(Connection connection, History history, int client, Route route) {
             return true;
         } catch (SQLException e) {
             // A transaction whose COMMIT was never sent is rolled back, whatever the error.
-            history.failed(id, asked ? Ending.INFO : Ending.FAIL, told(e));
+            history.failed(id, asked ? Ending.INFO : Ending.FAIL, describe(e));
             return false;
         }
     }
@@ -123,7 +123,7 @@ record Lists(Connection connection, History history, int client, Route route) {
             }
             return true;
         } catch (SQLException e) {
-            history.failed(id, Ending.FAIL, told(e));
+            history.failed(id, Ending.FAIL, describe(e));
             return false;
         }
     }
@@ -140,7 +140,7 @@ record Lists(Connection connection, History history, int client, Route route) {
         }
     }
 
-    private static String told(SQLException e) {
+    private static String describe(SQLException e) {
         return e.getSQLState()
                 + " "
                 + String.valueOf(e.getMessage()).lines().findFirst().orElse("");

@@ -50,11 +50,14 @@ final class Load implements AutoCloseable {
      * @param firstList see {@link AppendClients}
      */
     static Load start(Lab lab, Supplier<String> primary, History history, int firstList) {
-        Connector pool = () -> lab.pgbouncer().connect(patience(POOL_TIMEOUT_SECONDS));
+        Connector pool = () -> lab.pgbouncer().connect(withSocketTimeout(POOL_TIMEOUT_SECONDS));
         Connector straight =
                 () ->
                         lab.node(primary.get())
-                                .connect(Role.APP, "orders", patience(DIRECT_TIMEOUT_SECONDS));
+                                .connect(
+                                        Role.APP,
+                                        "orders",
+                                        withSocketTimeout(DIRECT_TIMEOUT_SECONDS));
         try (Connection connection = pool.connect()) {
             Lists.makeTable(connection);
         } catch (SQLException e) {
@@ -91,7 +94,7 @@ final class Load implements AutoCloseable {
 
     /** Waits until all clients have completed several more operations. */
     void awaitService(Duration timeout) {
-        List<Integer> answers = appends.afterwards(FIRST_RESPONSES);
+        List<Integer> answers = appends.responseCountsPlus(FIRST_RESPONSES);
         long pool = pooled.acknowledgedCount() + POOLED_PER_SECOND / 4;
         long straight = direct.acknowledgedCount() + DIRECT_PER_SECOND / 4;
         Await.until(
@@ -144,7 +147,7 @@ final class Load implements AutoCloseable {
         appends.close();
     }
 
-    private static Properties patience(String seconds) {
+    private static Properties withSocketTimeout(String seconds) {
         Properties properties = new Properties();
         properties.setProperty("socketTimeout", seconds);
         return properties;

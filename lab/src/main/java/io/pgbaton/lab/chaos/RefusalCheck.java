@@ -42,22 +42,22 @@ final class RefusalCheck {
         List<Violation> found = new ArrayList<>();
         for (Refusal refusal : refusals) {
             if (!NODE_REASONS.contains(refusal.veto())) {
-                found.add(untrue(refusal, "nothing in this run justifies that reason"));
+                found.add(violation(refusal, "nothing in this run justifies that reason"));
             } else if (broken.isEmpty()) {
-                found.add(untrue(refusal, "no fault affected a node"));
+                found.add(violation(refusal, "no fault affected a node"));
             }
             refusal.nodes()
                     .forEach(
                             (node, reason) -> {
                                 if (UNREACHABLE.matcher(reason).find() && !broken.contains(node)) {
-                                    found.add(untrue(refusal, "no fault affected " + node));
+                                    found.add(violation(refusal, "no fault affected " + node));
                                 }
                             });
         }
         return found;
     }
 
-    private static Violation untrue(Refusal refusal, String but) {
+    private static Violation violation(Refusal refusal, String but) {
         return new Violation(
                 Kind.UNTRUE_REFUSAL,
                 "%s: %s %s; %s".formatted(refusal.veto(), refusal.reason(), refusal.nodes(), but));

@@ -5,8 +5,8 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.chaos.RoundResult.Injected;
 import io.pgbaton.lab.chaos.RoundResult.Outcome;
-import io.pgbaton.lab.chaos.RoundResult.Struck;
 import io.pgbaton.lab.chaos.fault.ClusterRoles;
 import io.pgbaton.lab.chaos.fault.Fault;
 import io.pgbaton.lab.chaos.fault.FaultKind;
@@ -97,12 +97,12 @@ final class Round {
                     new ClusterRoles(
                             lab, before.primary(), decider(), pendingStarts, forecast::record);
             List<String> lost = new ArrayList<>();
-            List<Struck> struck = new ArrayList<>();
+            List<Injected> injected = new ArrayList<>();
             Set<String> broken = new HashSet<>();
             FaultSchedule schedule = new FaultSchedule();
             for (PlannedFault next : planned) {
                 Fault fault = Faults.aim(next, roles);
-                struck.add(new Struck(next, fault.target()));
+                injected.add(new Injected(next, fault.target()));
                 broken.addAll(fault.nodes());
                 schedule.add(next, fault);
                 // The forecast covers one failure at a time.
@@ -135,7 +135,7 @@ final class Round {
             checkNeedlessFailover(before, after, faultsEnded[0]);
             return new RoundResult(
                     number,
-                    struck,
+                    injected,
                     outcome(healing.isPresent(), served[0], !refusals.isEmpty()),
                     refusals.stream().map(Refusal::veto).distinct().toList(),
                     before.primary().equals(after.primary())

@@ -14,7 +14,7 @@ import java.util.Optional;
  * The result of one chaos round.
  *
  * @param number the round number, starting at 1
- * @param struck the injected faults and their targets
+ * @param injected the injected faults and their targets
  * @param outcome how the cluster handled the faults
  * @param refusals the reason codes of the refusals during the round
  * @param moved the old and new primary, if the primary changed
@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 public record RoundResult(
         int number,
-        List<Struck> struck,
+        List<Injected> injected,
         Outcome outcome,
         List<String> refusals,
         Optional<String> moved,
@@ -41,7 +41,7 @@ public record RoundResult(
         Path folder) {
 
     /** An injected fault and its target. */
-    public record Struck(PlannedFault planned, String target) {}
+    public record Injected(PlannedFault planned, String target) {}
 
     /** How the cluster handled a round's faults. */
     public enum Outcome {
@@ -58,7 +58,7 @@ public record RoundResult(
     }
 
     public RoundResult {
-        struck = List.copyOf(struck);
+        injected = List.copyOf(injected);
         refusals = List.copyOf(refusals);
         violations = List.copyOf(violations);
     }
@@ -66,7 +66,7 @@ public record RoundResult(
     /** Returns the kinds of this round's faults, for display. */
     public String kinds() {
         List<String> kinds = new ArrayList<>();
-        struck.forEach(one -> kinds.add(one.planned().kind().label()));
+        injected.forEach(one -> kinds.add(one.planned().kind().label()));
         return String.join(" + ", kinds);
     }
 

@@ -36,7 +36,7 @@ final class TopologyWatch implements AutoCloseable {
         this.topology = before;
         this.notes = notes;
         this.old = etcd.get(Key.refusal(LabClusterFile.CLUSTER));
-        this.thread = Thread.ofPlatform().daemon().name("cluster-watch").start(this::look);
+        this.thread = Thread.ofPlatform().daemon().name("cluster-watch").start(this::poll);
     }
 
     /** Returns the latest topology that was read. */
@@ -65,15 +65,15 @@ final class TopologyWatch implements AutoCloseable {
         }
     }
 
-    private void look() {
+    private void poll() {
         while (!stopping) {
-            etcd.get(Key.topology(LabClusterFile.CLUSTER)).ifPresent(this::hear);
-            etcd.get(Key.refusal(LabClusterFile.CLUSTER)).ifPresent(this::hear);
+            etcd.get(Key.topology(LabClusterFile.CLUSTER)).ifPresent(this::record);
+            etcd.get(Key.refusal(LabClusterFile.CLUSTER)).ifPresent(this::record);
             LockSupport.parkNanos(INTERVAL.toNanos());
         }
     }
 
-    private void hear(Topology now) {
+    private void record(Topology now) {
         Topology before = topology;
         topology = now;
         if (!now.epoch().equals(before.epoch()) || !now.rules().equals(before.rules())) {
@@ -81,7 +81,7 @@ final class TopologyWatch implements AutoCloseable {
         }
     }
 
-    private void hear(Refusal refusal) {
+    private void record(Refusal refusal) {
         if (old.equals(Optional.of(refusal))) {
             return;
         }

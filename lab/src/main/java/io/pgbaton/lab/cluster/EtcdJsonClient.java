@@ -44,7 +44,7 @@ public final class EtcdJsonClient {
     public EtcdJsonClient(Lab lab, String endpoints) {
         this.endpoints = List.of(endpoints.split(","));
         this.tls =
-                lab.certificates().made()
+                lab.certificates().exist()
                         ? lab.certificates().files(Certificates.COMMAND).context()
                         : null;
     }

@@ -70,7 +70,7 @@ public final class LabEvents implements AutoCloseable {
         try (consumer) {
             while (true) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                    hear(record, listener);
+                    deliver(record, listener);
                 }
             }
         } catch (WakeupException e) {
@@ -78,7 +78,8 @@ public final class LabEvents implements AutoCloseable {
         }
     }
 
-    private static void hear(ConsumerRecord<byte[], byte[]> record, Consumer<Envelope> listener) {
+    private static void deliver(
+            ConsumerRecord<byte[], byte[]> record, Consumer<Envelope> listener) {
         try {
             EventRecord.decode(record).ifPresent(listener);
         } catch (MalformedEvent e) {

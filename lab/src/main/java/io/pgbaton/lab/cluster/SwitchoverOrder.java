@@ -21,8 +21,8 @@ public final class SwitchoverOrder {
     private SwitchoverOrder() {}
 
     /** Requests a switchover from the given primary, without waiting for it. */
-    public static void give(Lab lab, String primary) {
-        give(lab, primary, null);
+    public static void submit(Lab lab, String primary) {
+        submit(lab, primary, null);
     }
 
     /**
@@ -30,7 +30,7 @@ public final class SwitchoverOrder {
      *
      * @param to the target node, or null to let the decider choose
      */
-    public static void give(Lab lab, String primary, @Nullable String to) {
+    public static void submit(Lab lab, String primary, @Nullable String to) {
         new EtcdJsonClient(lab)
                 .put(
                         Key.switchover(LabClusterFile.CLUSTER),
@@ -49,7 +49,7 @@ public final class SwitchoverOrder {
      * @throws LabFailure if it is refused or rolled back
      */
     public static void carryOut(Lab lab, String primary) {
-        give(lab, primary);
+        submit(lab, primary);
         SwitchoverRequest answer = awaitEnd(lab);
         if (answer.state() != SwitchoverRequest.State.DONE) {
             throw new LabFailure(

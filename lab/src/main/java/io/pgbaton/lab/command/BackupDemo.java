@@ -50,7 +50,7 @@ final class BackupDemo {
                     "the backup demo needs 3 or 4 PostgreSQL nodes and the default lab layout",
                     "Use --nodes 3 or 4, and omit --colocated, --regions and --tls.");
         }
-        Screen.say(
+        Screen.print(
                 "starting %d PostgreSQL nodes with WAL archiving, etcd, Kafka, PgBouncer, 6 services"
                         .formatted(options.nodes()));
         return options.versioned(
@@ -65,22 +65,22 @@ final class BackupDemo {
     }
 
     /** Runs the demo, and returns whether all results were as expected. */
-    static boolean tell(Lab lab) {
-        return new BackupDemo(lab).told();
+    static boolean run(Lab lab) {
+        return new BackupDemo(lab).runSteps();
     }
 
-    private boolean told() {
+    private boolean runSteps() {
         backup();
         String old = lab.primary().orElseThrow().name();
         markerRows.create();
         markerRows.commit("first");
-        Screen.say("committed the first row on " + old + "; killing its host");
+        Screen.print("committed the first row on " + old + "; killing its host");
         lab.kill(old);
         Await.until("another primary", TIMEOUT, () -> lab.primary().isPresent());
         markerRows.await("first");
         Instant between = Instant.now().truncatedTo(ChronoUnit.MICROS);
         markerRows.commit("second");
-        Screen.say(
+        Screen.print(
                 "%s is the new primary and has committed the second row; the recovery target between the two commits is %s"
                         .formatted(lab.primary().orElseThrow().name(), between));
         show("drill", "now");
@@ -88,7 +88,7 @@ final class BackupDemo {
         show("backup", "list");
         List<String> found = markerRows.restored();
         boolean succeeded = found.equals(List.of("first"));
-        Screen.say(
+        Screen.print(
                 "the restored copy has %s: %s"
                         .formatted(
                                 found,
@@ -96,16 +96,16 @@ final class BackupDemo {
                                         ? "the first commit but not the second, as expected"
                                         : "WRONG"));
         lab.restart(old);
-        return succeeded && back();
+        return succeeded && restoreEarlierState();
     }
 
-    private boolean back() {
+    private boolean restoreEarlierState() {
         try (LoadClient load =
                 LoadClient.start(() -> lab.pgbouncer().connect(new Properties()), 4, 100)) {
             Await.until("clients to write", TIMEOUT, () -> load.acknowledgedCount() > 100);
             Instant before = Instant.now().truncatedTo(ChronoUnit.MICROS);
             markerRows.drop();
-            Screen.say("dropped the table while clients write, to simulate a mistake");
+            Screen.print("dropped the table while clients write, to simulate a mistake");
             show(
                     "restore",
                     "--in-place",
@@ -119,7 +119,7 @@ final class BackupDemo {
         }
         List<String> found = markerRows.live();
         boolean succeeded = found.equals(List.of("first", "second"));
-        Screen.say(
+        Screen.print(
                 "clients are writing again through the same PgBouncer; the table has %s: %s"
                         .formatted(found, succeeded ? "as before the drop" : "WRONG"));
         return succeeded;
@@ -133,7 +133,7 @@ final class BackupDemo {
                         .plus(1, ChronoUnit.MINUTES);
         var time = due.atZone(ZoneOffset.UTC);
         String schedule = "%d %d * * *".formatted(time.getMinute(), time.getHour());
-        Screen.say("pgbaton apply: scheduling a backup for " + due);
+        Screen.print("pgbaton apply: scheduling a backup for " + due);
         LabAdoption.reapply(lab, text -> text.replace(ArchiveRepository.SCHEDULE, schedule));
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         var key = BackupKeys.run(LabClusterFile.CLUSTER, RunKind.BACKUP);
@@ -142,7 +142,7 @@ final class BackupDemo {
                 TIMEOUT,
                 () -> etcd.get(key).filter(BackupRun::hasEnded).isPresent());
         BackupRun run = etcd.get(key).orElseThrow();
-        Screen.say(
+        Screen.print(
                 "backup %s, requested by the %s: %s"
                         .formatted(
                                 run.state() == BackupRun.State.DONE ? "done" : "FAILED",
@@ -151,7 +151,7 @@ final class BackupDemo {
     }
 
     private void show(String... command) {
-        Screen.say("pgbaton " + String.join(" ", command));
+        Screen.print("pgbaton " + String.join(" ", command));
         Screen.show(LabAdoption.cli(lab, command));
     }
 }

@@ -76,7 +76,7 @@ public final class BenchCommand {
                                             lab.plan(), setup, result.outcomes(), result.loads()));
             boolean succeeded = result.complete();
             if (!succeeded) {
-                Screen.say(
+                Screen.print(
                         "at least one run failed; logs: "
                                 + RunFolder.seenFromOutside(lab.run().logs()));
             }

@@ -39,7 +39,7 @@ enum BenchFailure {
             }
             case FROZEN -> lab.freeze(primary);
             case REGION_LOST -> LostRegion.cut(lab, primary);
-            case SWITCHOVER -> SwitchoverOrder.give(lab, primary);
+            case SWITCHOVER -> SwitchoverOrder.submit(lab, primary);
         }
     }
 

@@ -73,7 +73,7 @@ public final class ChaosCommand implements Callable<Integer> {
         FaultPlan plan = plan();
         JsonFile.check(json);
         Labs.requireNone();
-        Screen.say(
+        Screen.print(
                 "%d faults in %d rounds, seed %d"
                         .formatted(plan.size(), plan.rounds().size(), plan.seed()));
         ChaosReporter reporter = new ChaosReporter(plan, json);
@@ -93,14 +93,14 @@ public final class ChaosCommand implements Callable<Integer> {
         }
         ChaosReport report = run.report();
         reporter.finish(report);
-        Screen.say(verdict(report, plan));
+        Screen.print(verdict(report, plan));
         return report.passed() ? 0 : 1;
     }
 
     private String verdict(ChaosReport report, FaultPlan plan) {
         if (!report.violations().isEmpty()) {
             return "%d violations; to repeat this run: %s"
-                    .formatted(report.violations().size(), again(plan));
+                    .formatted(report.violations().size(), replayCommand(plan));
         }
         if (report.rounds().isEmpty()) {
             return "nothing was tested: none of the faults could be injected";
@@ -119,12 +119,12 @@ public final class ChaosCommand implements Callable<Integer> {
     private static void interrupted(ChaosRun run, ChaosReporter reporter) {
         run.stop();
         if (!reporter.finished()) {
-            Screen.say("interrupted; results so far:");
+            Screen.print("interrupted; results so far:");
             reporter.finish(run.report());
         }
     }
 
-    private String again(FaultPlan plan) {
+    private String replayCommand(FaultPlan plan) {
         StringBuilder line = new StringBuilder("./pgbaton chaos");
         line.append(" --seed ").append(plan.seed()).append(" --faults ").append(faults);
         line.append(only.isEmpty() ? "" : " --only " + String.join(",", only));
@@ -176,7 +176,7 @@ public final class ChaosCommand implements Callable<Integer> {
     private Lab lab(ChaosReporter reporter) {
         Lab lab = options.startTrained(0);
         lab.publish();
-        reporter.begins();
+        reporter.labReady();
         return lab;
     }
 }

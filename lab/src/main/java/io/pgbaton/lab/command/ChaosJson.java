@@ -46,15 +46,15 @@ final class ChaosJson {
     }
 
     private static void faults(ArrayNode faults, RoundResult round) {
-        for (RoundResult.Struck struck : round.struck()) {
+        for (RoundResult.Injected injected : round.injected()) {
             ObjectNode fault =
                     faults.addObject()
-                            .put("kind", struck.planned().kind().label())
-                            .put("target", struck.target())
+                            .put("kind", injected.planned().kind().label())
+                            .put("target", injected.target())
                             .put("gapMs", round.gap().toMillis())
                             .put("outcome", round.outcome().name().toLowerCase(Locale.ROOT))
                             .put("round", round.number())
-                            .put("lastedMs", struck.planned().lasts().toMillis())
+                            .put("lastedMs", injected.planned().lasts().toMillis())
                             .put("directGapMs", round.directGap().toMillis());
             round.healing().ifPresent(healing -> fault.put("healingMs", healing.toMillis()));
             round.moved().ifPresent(moved -> fault.put("moved", moved));

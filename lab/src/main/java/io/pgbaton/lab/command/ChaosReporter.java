@@ -40,12 +40,12 @@ final class ChaosReporter implements ChaosListener {
     /**
      * Reports that a lab is ready. The first lab's startup time is excluded from the time estimate.
      */
-    void begins() {
+    void labReady() {
         if (!begun) {
             begun = true;
             begin = System.nanoTime();
         }
-        Screen.say("starting the clients and injecting faults");
+        Screen.print("starting the clients and injecting faults");
     }
 
     @Override
@@ -64,7 +64,7 @@ final class ChaosReporter implements ChaosListener {
     @Override
     public void found(Violation violation) {
         additional.add(violation);
-        Screen.say(violation.toString());
+        Screen.print(violation.toString());
     }
 
     @Override
@@ -82,7 +82,7 @@ final class ChaosReporter implements ChaosListener {
         }
         write(report);
         ChaosTable.of(report).forEach(Screen::show);
-        report.atEnd().forEach(violation -> Screen.say("additional violation: " + violation));
+        report.atEnd().forEach(violation -> Screen.print("additional violation: " + violation));
     }
 
     /** Returns whether {@link #finish} has been called. */

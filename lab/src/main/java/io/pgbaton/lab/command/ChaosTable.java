@@ -33,15 +33,15 @@ final class ChaosTable {
                                 round.kinds(),
                                 round.moved().map(moved -> ", " + moved).orElse(""),
                                 round.refusals().isEmpty() ? "" : ", " + round.refusals()));
-        round.struck()
+        round.injected()
                 .forEach(
-                        struck ->
+                        injected ->
                                 lines.add(
                                         "      %s: %s, for %.1f s"
                                                 .formatted(
-                                                        struck.planned().kind().label(),
-                                                        struck.target(),
-                                                        struck.planned().lasts().toMillis()
+                                                        injected.planned().kind().label(),
+                                                        injected.target(),
+                                                        injected.planned().lasts().toMillis()
                                                                 / 1000.0)));
         return lines;
     }
@@ -51,7 +51,7 @@ final class ChaosTable {
         Map<String, List<RoundResult>> byKind = new TreeMap<>();
         for (RoundResult round : report.rounds()) {
             byKind.computeIfAbsent(
-                            round.struck().size() > 1 ? PAIRS : round.kinds(),
+                            round.injected().size() > 1 ? PAIRS : round.kinds(),
                             kind -> new ArrayList<>())
                     .add(round);
         }

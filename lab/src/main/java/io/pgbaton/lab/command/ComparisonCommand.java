@@ -55,7 +55,7 @@ final class ComparisonCommand implements Callable<Integer> {
                 migrate(lab);
                 succeeded = measure(lab, BenchedManager.PGBATON);
             }
-            Screen.say("results: minimum / median / maximum, and the totals of all runs");
+            Screen.print("results: minimum / median / maximum, and the totals of all runs");
             Screen.show(
                     ROW.formatted(
                             "failure",
@@ -66,7 +66,7 @@ final class ComparisonCommand implements Callable<Integer> {
                             BenchFigures.LOST.key()));
             table.stream().sorted().forEach(Screen::show);
             if (!succeeded) {
-                Screen.say("a run failed; logs: " + RunFolder.seenFromOutside(lab.run().logs()));
+                Screen.print("a run failed; logs: " + RunFolder.seenFromOutside(lab.run().logs()));
             }
             return succeeded ? 0 : 1;
         }
@@ -74,11 +74,11 @@ final class ComparisonCommand implements Callable<Integer> {
 
     private void migrate(Lab lab) {
         BenchedManager.PATRONI.awaitHealth(lab);
-        Screen.say("pgbaton migrate from-patroni");
+        Screen.print("pgbaton migrate from-patroni");
         new LabMigration(lab).fromPatroni();
         BenchedManager.PGBATON.awaitHealth(lab);
         if (options.busy()) {
-            Screen.say("loading pgbench's tables again, so that both series begin alike");
+            Screen.print("loading pgbench's tables again, so that both series begin alike");
             BusyLoad.prepare(lab);
         }
     }
@@ -86,7 +86,7 @@ final class ComparisonCommand implements Callable<Integer> {
     /** Runs both series under one manager, and returns whether all their runs were complete. */
     private boolean measure(Lab lab, BenchedManager manager) {
         for (BenchFailure failure : List.of(BenchFailure.SWITCHOVER, BenchFailure.KILLED)) {
-            Screen.say("under %s: %s".formatted(manager.label(), failure.key()));
+            Screen.print("under %s: %s".formatted(manager.label(), failure.key()));
             BenchSeries.Result result = new BenchSeries(lab, manager, failure, false).run(runs);
             table.add(
                     ROW.formatted(

@@ -82,7 +82,7 @@ public final class DemoCommand implements Callable<Integer> {
             if (keep) {
                 lab.keep();
                 kept = true;
-                Screen.say("the lab is still running. To explore it:");
+                Screen.print("the lab is still running. To explore it:");
                 LabTour.print(lab);
             }
             return succeeded ? 0 : 1;
@@ -113,19 +113,19 @@ public final class DemoCommand implements Callable<Integer> {
 
     private boolean run(Lab lab, boolean patroni) throws InterruptedException {
         if (sites) {
-            return SitesDemo.tell(lab);
+            return SitesDemo.run(lab);
         }
         if (patroni) {
-            return PatroniDemo.tell(lab);
+            return PatroniDemo.run(lab);
         }
         if (fromPatroni) {
             return new MigrationDemo(lab).run();
         }
         options.adopt(lab, "15m");
         Screen.show(LabAdoption.cli(lab, "status"));
-        Screen.say("waiting for the newly started JVMs to become idle");
+        Screen.print("waiting for the newly started JVMs to become idle");
         lab.settle(SETTLE_TIMEOUT);
-        return backup ? BackupDemo.tell(lab) : upgrade ? UpgradeDemo.tell(lab) : drill(lab);
+        return backup ? BackupDemo.run(lab) : upgrade ? UpgradeDemo.run(lab) : drill(lab);
     }
 
     private static boolean drill(Lab lab) {
@@ -136,7 +136,7 @@ public final class DemoCommand implements Callable<Integer> {
                 outcome = drill.run(printer);
                 reported = drill.awaitReportedDown(outcome.oldPrimary(), REPORTED_DOWN);
             }
-            Screen.say(
+            Screen.print(
                     "%s is %sreported as down"
                             .formatted(outcome.oldPrimary(), reported ? "" : "NOT "));
             Summary.print(outcome, RunFolder.seenFromOutside(lab.run().logs()));

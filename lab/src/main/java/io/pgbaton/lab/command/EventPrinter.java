@@ -44,7 +44,7 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
 
     @Override
     public void before(String primary, long epoch) {
-        Screen.say(
+        Screen.print(
                 "clients write through PgBouncer to %s (epoch %d); %s"
                         .formatted(primary, epoch, intent));
     }
@@ -56,7 +56,7 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
     }
 
     @Override
-    public synchronized void heard(Envelope event) {
+    public synchronized void received(Envelope event) {
         events.add(event);
     }
 

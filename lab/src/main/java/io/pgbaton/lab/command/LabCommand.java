@@ -31,7 +31,7 @@ public final class LabCommand {
             lab.close();
             throw e;
         }
-        Screen.say("the lab is up. To explore it:");
+        Screen.print("the lab is up. To explore it:");
         LabTour.print(lab);
         return 0;
     }
@@ -40,7 +40,7 @@ public final class LabCommand {
     int down() {
         Lab lab = Labs.require();
         lab.close();
-        Screen.say("the lab is down; logs: " + RunFolder.seenFromOutside(lab.run().logs()));
+        Screen.print("the lab is down; logs: " + RunFolder.seenFromOutside(lab.run().logs()));
         return 0;
     }
 
@@ -94,7 +94,7 @@ public final class LabCommand {
 
     private static int act(Runnable action, String done) {
         action.run();
-        Screen.say(done);
+        Screen.print(done);
         return 0;
     }
 }

@@ -193,7 +193,7 @@ final class LabOptions {
             requireSmall("--no-services");
         }
         long begin = System.nanoTime();
-        Screen.say(
+        Screen.print(
                 "starting %d PostgreSQL nodes, 3 etcd members%s, Kafka, PgBouncer%s; data on %s"
                         .formatted(
                                 nodes,
@@ -226,7 +226,7 @@ final class LabOptions {
             builder.monitors("a", "b", "c").coordinators(3).configurators(2).gateways(gateways);
         }
         Lab lab = versioned(builder).start();
-        Screen.say("all ready after %.1f s".formatted((System.nanoTime() - begin) / 1e9));
+        Screen.print("all ready after %.1f s".formatted((System.nanoTime() - begin) / 1e9));
         return lab;
     }
 
@@ -243,12 +243,12 @@ final class LabOptions {
         if (!first.recording()) {
             return first;
         }
-        Screen.say(
+        Screen.print(
                 "this lab only records the JVMs' AOT caches (once per build); a second lab follows for the actual run");
         try (first) {
             LabAdoption.adopt(first, "0s");
             BenchedManager.initialOf(first).awaitHealth(first);
-            SwitchoverOrder.give(first, first.primary().orElseThrow().name());
+            SwitchoverOrder.submit(first, first.primary().orElseThrow().name());
             SwitchoverOrder.awaitEnd(first);
         }
         return start(gateways, more);
@@ -266,14 +266,14 @@ final class LabOptions {
     void adopt(Lab lab, String blockAfter) {
         if (!withoutServices) {
             long begin = System.nanoTime();
-            Screen.say("pgbaton apply -f cluster.yaml");
+            Screen.print("pgbaton apply -f cluster.yaml");
             LabAdoption.adopt(lab, blockAfter);
-            Screen.say(
+            Screen.print(
                     "the cluster was adopted after %.1f s"
                             .formatted((System.nanoTime() - begin) / 1e9));
         }
         if (busy()) {
-            Screen.say("loading pgbench's tables, and archiving their WAL");
+            Screen.print("loading pgbench's tables, and archiving their WAL");
             BusyLoad.prepare(lab);
         }
     }

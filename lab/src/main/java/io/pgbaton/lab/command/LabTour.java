@@ -18,7 +18,7 @@ final class LabTour {
     static void print(Lab lab) {
         if (lab.hosts().contains("gateway-1")) {
             Screen.detail("%-35s open this page in a browser".formatted(GatewayForward.open(lab)));
-            if (lab.certificates().made()) {
+            if (lab.certificates().exist()) {
                 Screen.detail(
                         "%-35s log in with any user name, and the password in %s"
                                 .formatted("", token(lab)));

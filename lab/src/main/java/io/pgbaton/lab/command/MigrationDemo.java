@@ -40,7 +40,7 @@ final class MigrationDemo {
 
     /** Starts the lab. */
     static Lab start(LabOptions options) {
-        Screen.say("starting 3 Patroni nodes, PgBouncer, 3 etcd members, Kafka, 9 services");
+        Screen.print("starting 3 Patroni nodes, PgBouncer, 3 etcd members, Kafka, 9 services");
         return options.versioned(
                         Lab.builder()
                                 .everything()
@@ -67,7 +67,7 @@ final class MigrationDemo {
         migration.awaitReplication(2);
         migrate("migrate to-patroni", migration::toPatroni);
         Screen.show(LabAdoption.cli(lab, "status"));
-        Screen.say("results (Patroni ran with its shortest timeouts: ttl 20 s, loop_wait 1 s)");
+        Screen.print("results (Patroni ran with its shortest timeouts: ttl 20 s, loop_wait 1 s)");
         Screen.show(table.toString());
         return succeeded;
     }
@@ -75,7 +75,7 @@ final class MigrationDemo {
     /** Measures a failover, and returns the old primary. */
     private String killPrimary(String manager) {
         lab.settle(SETTLE_TIMEOUT);
-        Screen.say("killing the primary's host under " + manager + ", while clients write");
+        Screen.print("killing the primary's host under " + manager + ", while clients write");
         try (FailoverDrill drill =
                 FailoverDrill.measuring(lab, CONNECTIONS, PER_SECOND, Lab::kill)) {
             DrillOutcome outcome = drill.run(FailoverDrill.Listener.NONE);
@@ -84,7 +84,7 @@ final class MigrationDemo {
                     "primary killed under " + manager,
                     outcome.load(),
                     outcome.lost().map(String::valueOf).orElse("unknown"));
-            Screen.say(
+            Screen.print(
                     "the primary is now %s; restarting %s"
                             .formatted(
                                     outcome.sealedPrimary().orElse("unknown"),
@@ -94,7 +94,7 @@ final class MigrationDemo {
     }
 
     private void migrate(String name, Supplier<String> command) {
-        Screen.say("pgbaton " + name + ", while clients write");
+        Screen.print("pgbaton " + name + ", while clients write");
         try (LoadClient load =
                 LoadClient.start(
                         () -> lab.pgbouncer().connect(new Properties()), CONNECTIONS, PER_SECOND)) {
@@ -107,7 +107,7 @@ final class MigrationDemo {
             load.stop();
             try (Connection primary = lab.primary().orElseThrow().connect(Role.APP, "orders")) {
                 long lost = load.missingOn(primary);
-                succeeded &= lost == 0 && report.flawless();
+                succeeded &= lost == 0 && report.hasNoErrors();
                 addRow(name, report, String.valueOf(lost));
             }
         } catch (SQLException e) {

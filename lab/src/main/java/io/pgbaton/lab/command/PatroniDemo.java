@@ -25,7 +25,7 @@ final class PatroniDemo {
     /** Starts the lab. */
     static Lab start(LabOptions options) {
         long begin = System.nanoTime();
-        Screen.say(
+        Screen.print(
                 "starting 3 Patroni nodes, pgpool-II, PgBouncer, 3 etcd members, Kafka, 9 services");
         Lab lab =
                 options.versioned(
@@ -38,16 +38,16 @@ final class PatroniDemo {
                                         .training(true)
                                         .progress(Screen::detail))
                         .start();
-        Screen.say("all ready after %.1f s".formatted((System.nanoTime() - begin) / 1e9));
+        Screen.print("all ready after %.1f s".formatted((System.nanoTime() - begin) / 1e9));
         return lab;
     }
 
     /** Runs the demo, and returns whether both the switchover and the failover succeeded. */
-    static boolean tell(Lab lab) throws InterruptedException {
-        Screen.say("pgbaton apply -f cluster.yaml");
+    static boolean run(Lab lab) throws InterruptedException {
+        Screen.print("pgbaton apply -f cluster.yaml");
         LabAdoption.adopt(lab, "0s");
         Screen.show(LabAdoption.cli(lab, "status"));
-        Screen.say("waiting for the newly started JVMs to become idle");
+        Screen.print("waiting for the newly started JVMs to become idle");
         lab.settle(SETTLE_TIMEOUT);
         boolean moved =
                 drill(
@@ -64,7 +64,7 @@ final class PatroniDemo {
     private static boolean drill(
             Lab lab, String what, FailoverDrill.Trigger trigger, Supplier<EventPrinter> printers)
             throws InterruptedException {
-        Screen.say(what);
+        Screen.print(what);
         try (FailoverDrill drill = new FailoverDrill(lab, CONNECTIONS, PER_SECOND, trigger)) {
             DrillOutcome outcome;
             try (EventPrinter printer = printers.get()) {

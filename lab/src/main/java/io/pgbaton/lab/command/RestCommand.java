@@ -71,7 +71,7 @@ final class RestCommand implements Callable<Integer> {
             json.write(() -> RestJson.write(lab.plan(), services, results, fleet));
             boolean succeeded = results.stream().allMatch(RestResult::good);
             if (!succeeded) {
-                Screen.say(
+                Screen.print(
                         "a measurement or failover failed; logs: "
                                 + RunFolder.seenFromOutside(lab.run().logs()));
             }
@@ -89,15 +89,15 @@ final class RestCommand implements Callable<Integer> {
 
     private static FleetFailover.Result failAll(
             Lab lab, List<SmallCluster> further, List<RestResult> results) {
-        Screen.say("resource usage of each additional cluster:");
+        Screen.print("resource usage of each additional cluster:");
         RestTable.of(RestResult.eachFurther(results)).forEach(Screen::show);
         Health.await(lab);
         Duration slowest = FleetFailover.slowest(lab, further);
-        Screen.say(
+        Screen.print(
                 "all %d primaries were killed at once: the slowest failover took %d ms"
                         .formatted(1 + further.size(), slowest.toMillis()));
         IdleUsage afterwards = new RestMeasurement(lab, further).takeAsItIs();
-        Screen.say("resource usage afterwards, while the old primaries are still down");
+        Screen.print("resource usage afterwards, while the old primaries are still down");
         RestTable.of(afterwards.costs()).forEach(Screen::show);
         return new FleetFailover.Result(slowest, afterwards);
     }
@@ -123,18 +123,18 @@ final class RestCommand implements Callable<Integer> {
     }
 
     private static RestResult measure(Lab lab, List<SmallCluster> further) {
-        Screen.say("waiting until the lab is idle, then measuring for a minute");
+        Screen.print("waiting until the lab is idle, then measuring for a minute");
         IdleUsage rest = new RestMeasurement(lab, further).take();
         String clusters = rest.clusters() == 1 ? "1 cluster" : rest.clusters() + " clusters";
-        Screen.say("idle resource usage with " + clusters);
+        Screen.print("idle resource usage with " + clusters);
         RestTable.of(rest.costs()).forEach(Screen::show);
         if (!rest.moved().isEmpty()) {
-            Screen.say(
+            Screen.print(
                     "the measurement is invalid, because the primary changed in "
                             + String.join(", ", rest.moved()));
         }
         DrillOutcome failover = BenchSeries.failOverFromHealth(lab);
-        Screen.say(
+        Screen.print(
                 "the host of %s was killed: the write gap was %d ms, with %s"
                         .formatted(
                                 failover.oldPrimary(),

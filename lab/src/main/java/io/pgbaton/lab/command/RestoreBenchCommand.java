@@ -45,7 +45,7 @@ final class RestoreBenchCommand implements Callable<Integer> {
         try (Lab lab = options.startWithoutTraining()) {
             lab.publish();
             options.adopt(lab, "0s");
-            Screen.say("taking a backup, and running pgbench until it has written 2 GB of WAL");
+            Screen.print("taking a backup, and running pgbench until it has written 2 GB of WAL");
             RestoreComparison comparison = RestoreComparison.prepare(lab, WAL_BYTES);
             int cpus = Runtime.getRuntime().availableProcessors();
             for (int run = 0; run < runs; run++) {
@@ -57,7 +57,7 @@ final class RestoreBenchCommand implements Callable<Integer> {
                 }
             }
         }
-        Screen.say("medians");
+        Screen.print("medians");
         results.keySet()
                 .forEach(method -> Screen.show("%-32s%6.1f s".formatted(method, median(method))));
         double best =
@@ -73,7 +73,7 @@ final class RestoreBenchCommand implements Callable<Integer> {
     }
 
     private void record(String method, Duration took) {
-        Screen.say("%s: %.1f s".formatted(method, took.toMillis() / 1000.0));
+        Screen.print("%s: %.1f s".formatted(method, took.toMillis() / 1000.0));
         results.computeIfAbsent(method, _ -> new ArrayList<>()).add(took);
     }
 

@@ -5,7 +5,7 @@ final class Screen {
 
     private Screen() {}
 
-    static void say(String text) {
+    static void print(String text) {
         System.out.println("pgbaton: " + text);
     }
 

@@ -34,7 +34,7 @@ final class SitesDemo {
                     "the two-site demo has a fixed layout: three nodes at one site, and two at the other",
                     "Omit --nodes, --colocated, --regions and --tls.");
         }
-        Screen.say(
+        Screen.print(
                 "starting two sites, %d ms apart: a with 3 PostgreSQL nodes, b with 2; each with etcd, PgBouncer, 3 services"
                         .formatted(ROUND_TRIP_MS));
         return options.versioned(Lab.builder().twoSites(ROUND_TRIP_MS).progress(Screen::detail))
@@ -45,48 +45,48 @@ final class SitesDemo {
      * Runs the demo. Returns whether the planned switchovers failed no statement and lost no write,
      * and site b kept all its writes after the disaster.
      */
-    static boolean tell(Lab lab) {
-        return new SitesDemo(lab).told();
+    static boolean run(Lab lab) {
+        return new SitesDemo(lab).runSteps();
     }
 
-    private boolean told() {
-        Screen.say("at each site: pgbaton apply -f cluster.yaml --site NAME");
+    private boolean runSteps() {
+        Screen.print("at each site: pgbaton apply -f cluster.yaml --site NAME");
         cluster.adopt();
-        Screen.say("waiting for the newly started JVMs to become idle");
+        Screen.print("waiting for the newly started JVMs to become idle");
         lab.settle(SETTLE_TIMEOUT);
         try (SiteClients clients = SiteClients.at(lab, Site.values())) {
             clients.awaitWrites();
-            Screen.say("clients write through the pools of both sites");
+            Screen.print("clients write through the pools of both sites");
             show(Site.B, "site", "status");
             show(Site.B, "site", "take", "--dry-run");
         }
-        boolean succeeded = moved(Site.B);
-        succeeded &= moved(Site.A);
-        disaster();
-        succeeded &= returned();
+        boolean succeeded = switchOverTo(Site.B);
+        succeeded &= switchOverTo(Site.A);
+        loseActiveSite();
+        succeeded &= bringSiteBack();
         show(Site.A, "site", "status");
         return succeeded;
     }
 
-    private boolean moved(Site site) {
+    private boolean switchOverTo(Site site) {
         announce(site, "site", "take");
         PlannedMove move = PlannedMove.to(site, cluster);
-        Screen.show(move.told());
-        Screen.say(
+        Screen.show(move.output());
+        Screen.print(
                 "%s; %d of %d acknowledged writes were lost"
                         .formatted(
                                 move.clients().sentence(),
                                 move.lost().size(),
                                 move.clients().acknowledged()));
         return site.has(move.after().primary())
-                && move.clients().flawless()
+                && move.clients().hasNoErrors()
                 && move.lost().isEmpty();
     }
 
-    private void disaster() {
+    private void loseActiveSite() {
         try (SiteClients clients = SiteClients.at(lab, Site.A)) {
             clients.awaitWrites();
-            Screen.say("cutting the link between the sites, then killing all hosts of site a");
+            Screen.print("cutting the link between the sites, then killing all hosts of site a");
             lab.sites().cutLink();
             clients.awaitWrites();
             lab.sites().kill(Site.A);
@@ -101,15 +101,15 @@ final class SitesDemo {
                     "--confirm",
                     "b");
             int lost = clients.lostOn(primary()).size();
-            Screen.say(
+            Screen.print(
                     "%d of %d acknowledged writes were lost, because replication between the sites is asynchronous"
                             .formatted(lost, clients.report(System.nanoTime()).acknowledged()));
         }
     }
 
-    private boolean returned() {
+    private boolean bringSiteBack() {
         try (SiteClients clients = SiteClients.at(lab, Site.B)) {
-            Screen.say("clients write at site b; restoring the link and booting site a");
+            Screen.print("clients write at site b; restoring the link and booting site a");
             lab.sites().healLink();
             lab.sites().boot(Site.A);
             String primary = cluster.awaitWhole().primary();
@@ -132,7 +132,7 @@ final class SitesDemo {
                                                                                             != null))
                                     .isPresent());
             int lost = clients.lostOn(lab.node(primary)).size();
-            Screen.say(
+            Screen.print(
                     "all nodes replicate from %s; %d of the writes since the disaster were lost"
                             .formatted(primary, lost));
             return Site.B.has(primary) && lost == 0;
@@ -149,6 +149,6 @@ final class SitesDemo {
     }
 
     private static void announce(Site site, String... command) {
-        Screen.say("at site %s: pgbaton %s".formatted(site.label(), String.join(" ", command)));
+        Screen.print("at site %s: pgbaton %s".formatted(site.label(), String.join(" ", command)));
     }
 }

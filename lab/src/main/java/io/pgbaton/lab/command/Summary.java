@@ -13,7 +13,7 @@ final class Summary {
 
     static void print(DrillOutcome outcome, Path logs) {
         Figures figures = outcome.figures();
-        Screen.say("summary");
+        Screen.print("summary");
         row("write gap", millis(outcome.load().writeGap()) + " without any acknowledged write");
         row("worst connection", millis(outcome.load().worstConnectionGap()));
         row(
@@ -50,9 +50,9 @@ final class Summary {
         row("seal", figure(figures.seal()));
         row("pools", figure(figures.pools()));
         if (outcome.good()) {
-            Screen.say("success: one writable node, a new epoch sealed, no write lost");
+            Screen.print("success: one writable node, a new epoch sealed, no write lost");
         } else {
-            Screen.say("the demo failed; logs: " + logs);
+            Screen.print("the demo failed; logs: " + logs);
         }
     }
 

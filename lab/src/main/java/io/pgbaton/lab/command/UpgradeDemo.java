@@ -36,15 +36,15 @@ final class UpgradeDemo {
     }
 
     /** Runs the demo, and returns whether no statement failed and no write was lost. */
-    static boolean tell(Lab lab) {
-        return new UpgradeDemo(lab).told();
+    static boolean run(Lab lab) {
+        return new UpgradeDemo(lab).runSteps();
     }
 
-    private boolean told() {
-        Screen.say("configuring PostgreSQL 18 on each host, as its packages would");
+    private boolean runSteps() {
+        Screen.print("configuring PostgreSQL 18 on each host, as its packages would");
         lab.nodes().forEach(node -> new OtherMajor(node).configure());
         PostgresServer primary = lab.primary().orElseThrow();
-        Screen.say("pgbaton major-upgrade grants | psql");
+        Screen.print("pgbaton major-upgrade grants | psql");
         primary.asSuperuser(LabAdoption.cli(lab, "major-upgrade", "grants"));
         boolean succeeded = true;
         try (LoadClient load =
@@ -58,25 +58,25 @@ final class UpgradeDemo {
                             ? List.of("switchover", "switchback", "switchover")
                             : List.of("switchover");
             for (String step : steps) {
-                succeeded &= moved(load, step);
+                succeeded &= runUpgradeStep(load, step);
             }
             load.stop();
-            succeeded &= whole(load);
+            succeeded &= reportLostWrites(load);
         }
         show("status");
         show("major-upgrade", "finish", "--confirm", LabClusterFile.CLUSTER);
         return succeeded;
     }
 
-    private boolean moved(LoadClient load, String step) {
+    private boolean runUpgradeStep(LoadClient load, String step) {
         long began = System.nanoTime();
         show("major-upgrade", step);
         long then = load.acknowledgedCount();
         Await.until(
                 "clients to write", TIMEOUT, () -> load.acknowledgedCount() > then + PER_SECOND);
         LoadReport report = load.report(began);
-        Screen.say(report.sentence() + "; they write to PostgreSQL " + version());
-        return report.flawless();
+        Screen.print(report.sentence() + "; they write to PostgreSQL " + version());
+        return report.hasNoErrors();
     }
 
     private String version() {
@@ -90,10 +90,10 @@ final class UpgradeDemo {
         }
     }
 
-    private boolean whole(LoadClient load) {
+    private boolean reportLostWrites(LoadClient load) {
         try (Connection client = lab.pgbouncer().connect(new Properties())) {
             long missing = load.missingOn(client);
-            Screen.say(
+            Screen.print(
                     "lost writes: %d of %d acknowledged"
                             .formatted(missing, load.acknowledgedCount()));
             return missing == 0;
@@ -103,7 +103,7 @@ final class UpgradeDemo {
     }
 
     private void show(String... command) {
-        Screen.say("pgbaton " + String.join(" ", command));
+        Screen.print("pgbaton " + String.join(" ", command));
         Screen.show(LabAdoption.cli(lab, command));
     }
 }

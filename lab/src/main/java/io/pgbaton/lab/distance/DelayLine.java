@@ -31,14 +31,14 @@ public final class DelayLine {
                         });
         while (true) {
             Packet packet = underWay.take();
-            for (long early = early(packet); early > 0; early = early(packet)) {
+            for (long early = nanosUntilDue(packet); early > 0; early = nanosUntilDue(packet)) {
                 LockSupport.parkNanos(early);
             }
             device.write(packet.bytes());
         }
     }
 
-    private static long early(Packet packet) {
+    private static long nanosUntilDue(Packet packet) {
         return packet.due() - System.nanoTime();
     }
 }

@@ -93,7 +93,7 @@ public final class Distance implements AutoCloseable {
                         throw new LabFailure(
                                 "the latency simulator exited during startup", "See " + log + ".");
                     }
-                    return carrier();
+                    return hasCarrier();
                 });
     }
 
@@ -103,7 +103,10 @@ public final class Distance implements AutoCloseable {
      */
     public void lead(List<String> hosts, String address) {
         hosts.forEach(
-                host -> mangle(opening(host, "-d", address, "-j", "CONNMARK", "--set-mark", "1")));
+                host ->
+                        mangle(
+                                firstPacketRule(
+                                        host, "-d", address, "-j", "CONNMARK", "--set-mark", "1")));
         mangle("-A", "OUTPUT", "-j", "CONNMARK", "--restore-mark");
     }
 
@@ -158,11 +161,12 @@ public final class Distance implements AutoCloseable {
                         }
                     });
         }
-        hosts.keySet().forEach(host -> mangle(opening(host, "-j", chain(regions.apply(host)))));
+        hosts.keySet()
+                .forEach(host -> mangle(firstPacketRule(host, "-j", chain(regions.apply(host)))));
     }
 
     /** Returns an iptables rule that matches the first packet of a host's outgoing connections. */
-    private String[] opening(String host, String... rest) {
+    private String[] firstPacketRule(String host, String... rest) {
         groups.host(host).create();
         return Stream.concat(
                         Stream.of("-A", "OUTPUT", "-m", "conntrack", "--ctstate", "NEW"),
@@ -196,7 +200,7 @@ public final class Distance implements AutoCloseable {
     }
 
     /** Returns whether a process has attached to the TUN device. */
-    private static boolean carrier() {
+    private static boolean hasCarrier() {
         return Commands.run("ip", "-o", "link", "show", "dev", DEVICE).contains("LOWER_UP");
     }
 }

@@ -125,7 +125,7 @@ public final class FailoverDrill implements AutoCloseable {
     @FunctionalInterface
     public interface Trigger {
         /** Runs the action, without waiting for its consequences. */
-        void strike(Lab lab, String primary);
+        void inject(Lab lab, String primary);
     }
 
     /** Receives the progress of a drill, for display. */
@@ -139,13 +139,13 @@ public final class FailoverDrill implements AutoCloseable {
         default void killed(String primary, Instant at) {}
 
         /** Called for each event, on the consumer's thread, possibly before {@link #killed}. */
-        default void heard(Envelope event) {}
+        default void received(Envelope event) {}
 
         /**
          * Called when a new epoch is sealed and the pool routes to its primary. The clients are
          * still writing.
          */
-        default void mended() {}
+        default void recovered() {}
     }
 
     public DrillOutcome run(Listener observer) {
@@ -158,7 +158,7 @@ public final class FailoverDrill implements AutoCloseable {
                                                 "Logs: " + lab.run().logs()));
         long epoch = before.epoch().number();
         PostgresServer primary = lab.node(before.primary());
-        listener = observer::heard;
+        listener = observer::received;
         try (LoadClient load =
                 LoadClient.start(
                         () -> lab.pgbouncer().connect(new Properties()), connections, perSecond)) {
@@ -166,15 +166,15 @@ public final class FailoverDrill implements AutoCloseable {
             letRun(load, LOAD_BEFORE);
             Instant killed = Instant.now();
             long killedNanos = System.nanoTime();
-            trigger.strike(lab, primary.name());
+            trigger.inject(lab, primary.name());
             observer.killed(primary.name(), killed);
-            boolean repaired = mended(epoch);
+            boolean repaired = awaitRecovery(epoch);
             Optional<Duration> total =
                     repaired
                             ? Optional.of(Duration.ofNanos(System.nanoTime() - killedNanos))
                             : Optional.empty();
             if (repaired) {
-                observer.mended();
+                observer.recovered();
             }
             letRun(load, LOAD_AFTER);
             var report = load.report(killedNanos);
@@ -229,13 +229,18 @@ public final class FailoverDrill implements AutoCloseable {
         feed.close();
     }
 
-    private boolean mended(long epoch) {
+    private boolean awaitRecovery(long epoch) {
         try {
             String what = "a new epoch to be sealed and the pool to route to its primary";
             if (reported) {
-                Await.until(what, patience(), () -> Handover.told(received, epoch));
+                Await.until(
+                        what, recoveryTimeout(), () -> Handover.completedAfter(received, epoch));
             } else {
-                Await.until(what, patience(), POLL_INTERVAL, () -> Handover.recorded(etcd, epoch));
+                Await.until(
+                        what,
+                        recoveryTimeout(),
+                        POLL_INTERVAL,
+                        () -> Handover.recorded(etcd, epoch));
             }
             return true;
         } catch (LabFailure e) {
@@ -244,7 +249,7 @@ public final class FailoverDrill implements AutoCloseable {
     }
 
     /** In a busy lab, a switchover may first wait for checkpoints, and a failover for replay. */
-    private Duration patience() {
+    private Duration recoveryTimeout() {
         return lab.plan().has(LabPlan.Extra.BUSY) ? TIMEOUT.multipliedBy(3) : TIMEOUT;
     }
 

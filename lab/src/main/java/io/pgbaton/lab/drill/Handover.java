@@ -17,7 +17,7 @@ final class Handover {
     private Handover() {}
 
     /** Returns whether the received events show completion after the given epoch. */
-    static boolean told(List<Envelope> received, long epoch) {
+    static boolean completedAfter(List<Envelope> received, long epoch) {
         return received.stream().anyMatch(event -> sealed(event, epoch))
                 && received.stream().anyMatch(event -> routed(event, epoch));
     }

@@ -34,8 +34,8 @@ public final class Health {
                 INTERVAL,
                 () ->
                         etcd.get(Key.topology(LabClusterFile.CLUSTER))
-                                .filter(topology -> whole(topology, standbys))
-                                .filter(topology -> real(lab, topology, standbys))
+                                .filter(topology -> isComplete(topology, standbys))
+                                .filter(topology -> serversMatch(lab, topology, standbys))
                                 .isPresent());
     }
 
@@ -57,14 +57,14 @@ public final class Health {
         }
     }
 
-    private static boolean real(Lab lab, Topology topology, int standbys) {
+    private static boolean serversMatch(Lab lab, Topology topology, int standbys) {
         PostgresServer primary = lab.node(topology.primary());
         ClusterInspector inspector = new ClusterInspector(lab.nodes());
         return inspector.writable().equals(List.of(primary))
                 && inspector.streamingFrom(primary) == standbys;
     }
 
-    private static boolean whole(Topology topology, int standbys) {
+    private static boolean isComplete(Topology topology, int standbys) {
         return topology.pending() == null && topology.rule().voters().size() == standbys;
     }
 }

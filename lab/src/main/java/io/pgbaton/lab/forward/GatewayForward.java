@@ -93,6 +93,6 @@ public final class GatewayForward {
     }
 
     private static String address(Lab lab, String host, int port) {
-        return (lab.certificates().made() ? "https://" : "http://") + host + ":" + port + "/";
+        return (lab.certificates().exist() ? "https://" : "http://") + host + ":" + port + "/";
     }
 }

@@ -45,7 +45,7 @@ public final class PortForward {
         while (true) {
             Socket browser = outside.accept();
             // A new thread inherits the network namespace of the thread that starts it.
-            Thread.ofPlatform().daemon().start(() -> lead(browser, inside));
+            Thread.ofPlatform().daemon().start(() -> forward(browser, inside));
         }
     }
 
@@ -78,7 +78,7 @@ public final class PortForward {
         }
     }
 
-    private static void lead(Socket browser, InetSocketAddress inside) {
+    private static void forward(Socket browser, InetSocketAddress inside) {
         try (browser;
                 Socket gateway = new Socket()) {
             gateway.connect(inside, 5_000);

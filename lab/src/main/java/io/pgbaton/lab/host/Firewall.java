@@ -104,19 +104,19 @@ public final class Firewall {
      * opened, in both directions, until {@link #healFar} or {@link #healAll()}.
      */
     public void cutFar() {
-        if (!succeeds(far("-C"))) {
-            iptables(far("-A"));
+        if (!succeeds(markedConnectionRule("-C"))) {
+            iptables(markedConnectionRule("-A"));
         }
     }
 
     /** Undoes {@link #cutFar}. Does nothing if it is not in effect. */
     public void healFar() {
-        if (succeeds(far("-C"))) {
-            iptables(far("-D"));
+        if (succeeds(markedConnectionRule("-C"))) {
+            iptables(markedConnectionRule("-D"));
         }
     }
 
-    private static String[] far(String change) {
+    private static String[] markedConnectionRule(String change) {
         return new String[] {change, "INPUT", "-m", "connmark", "--mark", "1", "-j", "DROP"};
     }
 

@@ -24,15 +24,15 @@ public final class KernelWorkers {
 
     /** Gives the kernel threads priority over all servers, for as long as a lab is running. */
     public static void raisePriority() {
-        urgent().forEach(worker -> Threads.rank(worker, BEFORE_ALL_SERVERS));
+        highPriorityWorkers().forEach(worker -> Threads.rank(worker, BEFORE_ALL_SERVERS));
     }
 
     /** Restores the kernel threads' normal priority, after the last lab has stopped. */
     public static void asUsual() {
-        urgent().forEach(worker -> Threads.rank(worker, 0));
+        highPriorityWorkers().forEach(worker -> Threads.rank(worker, 0));
     }
 
-    private static List<Integer> urgent() {
+    private static List<Integer> highPriorityWorkers() {
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
             return processes
                     .filter(process -> process.getFileName().toString().matches("\\d+"))

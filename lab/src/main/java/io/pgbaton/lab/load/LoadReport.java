@@ -45,7 +45,7 @@ public record LoadReport(
     }
 
     /** Returns whether no client saw an error. */
-    public boolean flawless() {
+    public boolean hasNoErrors() {
         return failedStatements + failedConnects == 0;
     }
 

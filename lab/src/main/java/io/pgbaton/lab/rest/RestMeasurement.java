@@ -92,12 +92,12 @@ public final class RestMeasurement {
                 TIMEOUT,
                 POLL_INTERVAL,
                 () -> {
-                    busy.entrySet().removeIf(entry -> rests(entry.getKey(), entry.getValue()));
+                    busy.entrySet().removeIf(entry -> isSettled(entry.getKey(), entry.getValue()));
                     return busy.isEmpty();
                 });
     }
 
-    private boolean rests(String cluster, int voters) {
+    private boolean isSettled(String cluster, int voters) {
         return etcd.get(Key.topology(cluster))
                         .filter(topology -> topology.pending() == null)
                         .filter(topology -> topology.rule().voters().size() == voters)

@@ -81,7 +81,7 @@ public record AotCache(Path file, Path recording) {
     }
 
     /** Deletes a run's incomplete recordings. */
-    public static void tidy(RunFolder run) {
+    public static void deleteIncomplete(RunFolder run) {
         remove(
                 DIRECTORY,
                 path -> path.getFileName().toString().contains("." + run.name() + ".new"));

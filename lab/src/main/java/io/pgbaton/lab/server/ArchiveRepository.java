@@ -129,7 +129,7 @@ public record ArchiveRepository(RunFolder run) {
     }
 
     /** Returns whether this lab has a repository. */
-    public boolean there() {
+    public boolean exists() {
         return Files.isDirectory(folder());
     }
 
@@ -141,7 +141,7 @@ public record ArchiveRepository(RunFolder run) {
      *     supported with WAL-G
      */
     String settings(String side) {
-        return there()
+        return exists()
                 ? """
                 archive_mode = on
                 archive_timeout = 30s
@@ -155,7 +155,7 @@ public record ArchiveRepository(RunFolder run) {
 
     /** Returns the archiving settings of Patroni's nodes, which call pgBackRest directly. */
     String settingsForPatroni() {
-        return there()
+        return exists()
                 ? "archive_mode = on\narchive_timeout = 30s\narchive_command = '%s $PWD/%%p'\n"
                         .formatted(archivePush(""))
                 : "";
@@ -197,7 +197,7 @@ public record ArchiveRepository(RunFolder run) {
      * Returns the backup section of the cluster file, or an empty string if there is no repository.
      */
     public String section() {
-        return there()
+        return exists()
                 ? "  backup: { engine: %s, repository: %s, schedule: \"%s\", keep: 3 }\n"
                         .formatted(
                                 walG() ? "wal-g" : "pgbackrest",

@@ -127,7 +127,7 @@ public record Certificates(RunFolder run) {
     }
 
     /** Returns whether this run has certificates. */
-    public boolean made() {
+    public boolean exist() {
         return Files.exists(authority());
     }
 

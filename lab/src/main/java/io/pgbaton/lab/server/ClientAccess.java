@@ -18,7 +18,7 @@ public record ClientAccess(RunFolder run) {
     /** Returns the environment variables for a service on the given host. */
     Map<String, String> service(String host) {
         Map<String, String> environment = new LinkedHashMap<>(etcd(host));
-        if (certificates().made()) {
+        if (certificates().exist()) {
             environment.putAll(http());
             environment.put(
                     "PGBATON_HTTP_TLS_CERTIFICATE", certificates().certificate(host).toString());
@@ -35,14 +35,14 @@ public record ClientAccess(RunFolder run) {
     /** Returns the environment variables for the pgbaton command. */
     public Map<String, String> command() {
         Map<String, String> environment = new LinkedHashMap<>(etcd(Certificates.COMMAND));
-        String scheme = certificates().made() ? "https://" : "";
+        String scheme = certificates().exist() ? "https://" : "";
         environment.put(
                 "PGBATON_MONITORS",
                 IntStream.rangeClosed(1, 3)
                         .mapToObj(ServiceKind.HEALTH_MONITOR::address)
                         .map(address -> scheme + address + ":" + ServiceKind.HEALTH_MONITOR.port())
                         .collect(Collectors.joining(",")));
-        if (certificates().made()) {
+        if (certificates().exist()) {
             environment.putAll(http());
             environment.put(
                     "PGBATON_KAFKA_CONFIG", run.secrets().resolve("kafka.properties").toString());
@@ -52,7 +52,7 @@ public record ClientAccess(RunFolder run) {
 
     /** Returns the security settings for Kafka clients. */
     public Map<String, String> kafka() {
-        if (!certificates().made()) {
+        if (!certificates().exist()) {
             return Map.of();
         }
         return Map.of(
@@ -95,7 +95,7 @@ public record ClientAccess(RunFolder run) {
 
     private Map<String, String> etcd(String host) {
         Certificates certificates = certificates();
-        return certificates.made()
+        return certificates.exist()
                 ? Map.of(
                         "PGBATON_ETCD_TLS_AUTHORITY",
                         certificates.authority().toString(),

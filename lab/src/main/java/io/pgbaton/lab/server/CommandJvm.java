@@ -42,7 +42,7 @@ public record CommandJvm(Path checkout, RunFolder run) {
      * @param etcd the endpoints of an etcd that manages a cluster
      * @param node one of that cluster's nodes
      */
-    public void learn(String etcd, String node) {
+    public void trainCache(String etcd, String node) {
         if (!recording()) {
             return;
         }

@@ -79,7 +79,7 @@ public record EtcdServer(
                                 // Commits and crash recovery depend only on etcd's write-ahead log.
                                 "--backend-batch-interval=1s",
                                 "--log-level=warn"));
-        if (certificates().made()) {
+        if (certificates().exist()) {
             command.addAll(tls(""));
             command.addAll(tls("peer-"));
             // On loopback, all members connect from the same address.
@@ -111,7 +111,7 @@ public record EtcdServer(
     }
 
     private String scheme() {
-        return certificates().made() ? "https" : "http";
+        return certificates().exist() ? "https" : "http";
     }
 
     private Certificates certificates() {
@@ -122,7 +122,7 @@ public record EtcdServer(
     public boolean ready() {
         return Endpoints.get(
                         clientUrl() + "/health",
-                        certificates().made() ? certificates().files(host).context() : null)
+                        certificates().exist() ? certificates().files(host).context() : null)
                 .filter(body -> body.contains("\"health\":\"true\""))
                 .isPresent();
     }

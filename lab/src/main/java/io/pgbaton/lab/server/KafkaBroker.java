@@ -161,7 +161,7 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
     /** Returns the TLS settings, which override earlier settings with the same name. */
     private String tls(Path directory) {
         Certificates certificates = new Certificates(run);
-        if (!certificates.made()) {
+        if (!certificates.exist()) {
             return "";
         }
         ClientAccess access = new ClientAccess(run);

@@ -126,10 +126,10 @@ public record PgbatonService(
         return Endpoints.get(
                         "%s://%s:%d/q/health/ready"
                                 .formatted(
-                                        certificates.made() ? "https" : "http",
+                                        certificates.exist() ? "https" : "http",
                                         http().getHostString(),
                                         http().getPort()),
-                        certificates.made() ? certificates.files(host()).context() : null)
+                        certificates.exist() ? certificates.files(host()).context() : null)
                 .isPresent();
     }
 

@@ -91,7 +91,7 @@ public record PostgresServer(
         Secrets.writePrivately(
                 patroniFile(), PatroniSettings.node(this, etcd, data(), sockets(), passFile), true);
         Machine.giveToPostgres(directory);
-        if (upstream.isEmpty() && repository.there()) {
+        if (upstream.isEmpty() && repository.exists()) {
             repository.createStanza(data());
         }
     }
@@ -132,10 +132,10 @@ public record PostgresServer(
 
     /** Patroni starts an old primary only after its crash recovery and rewind. */
     @Override
-    public Duration patience() {
+    public Duration startTimeout() {
         return patroni != null && new BusyProfile(run).enabled()
                 ? Duration.ofMinutes(8)
-                : Server.super.patience();
+                : Server.super.startTimeout();
     }
 
     /**
@@ -152,7 +152,7 @@ public record PostgresServer(
      */
     public void setPasswords() {
         if (patroni != null) {
-            Await.until(name + " to be promoted by Patroni", patience(), this::writable);
+            Await.until(name + " to be promoted by Patroni", startTimeout(), this::writable);
         }
         StringBuilder statements = new StringBuilder();
         for (Role role : Role.values()) {

@@ -129,20 +129,20 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
 
     /** Creates the bucket and its access key. */
     public void makeBucket() {
-        tell("s3.bucket.create -name=" + BUCKET);
+        runShell("s3.bucket.create -name=" + BUCKET);
         grantKey();
     }
 
     /** Makes the access key valid. */
     public void grantKey() {
-        tell(
+        runShell(
                 "s3.configure -apply -user=%1$s -access_key=%1$s -secret_key=%2$s -buckets=%3$s -actions=Read,Write,List,Tagging"
                         .formatted(KEY, secret(), BUCKET));
     }
 
     /** Revokes the access key, so that the server no longer recognizes it. */
     public void revokeKey() {
-        tell("s3.configure -apply -user=%1$s -access_key=%1$s -delete".formatted(KEY));
+        runShell("s3.configure -apply -user=%1$s -access_key=%1$s -delete".formatted(KEY));
     }
 
     /** Lowers the bucket's quota below its current size, so that all writes fail. */
@@ -165,7 +165,7 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
     }
 
     private void limit(int megabytes) {
-        tell(
+        runShell(
                 "s3.bucket.quota -name=%s -op=set -sizeMB=%d".formatted(BUCKET, megabytes),
                 "s3.bucket.quota.enforce -apply");
     }
@@ -187,7 +187,7 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
      * Runs commands in the SeaweedFS shell, and checks the output for errors, because the shell
      * always exits with 0.
      */
-    private void tell(String... commands) {
+    private void runShell(String... commands) {
         String output =
                 Commands.runAsPostgres(
                         String.join("\n", commands) + "\n",

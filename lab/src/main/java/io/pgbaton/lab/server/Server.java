@@ -32,7 +32,7 @@ public interface Server {
     boolean ready();
 
     /** Returns the maximum startup time on a busy machine. */
-    default Duration patience() {
+    default Duration startTimeout() {
         return Duration.ofSeconds(180);
     }
 

@@ -9,12 +9,12 @@ import java.util.List;
  * The result of a planned site switchover ({@code pgbaton site take}) while clients wrote through
  * both pools.
  *
- * @param told the command's output
+ * @param output the command's output
  * @param after the topology once the cluster was healthy again
  * @param clients the clients' statistics up to that time
  * @param lost the acknowledged ids that the new primary does not have
  */
-public record PlannedMove(String told, Topology after, LoadReport clients, List<Long> lost) {
+public record PlannedMove(String output, Topology after, LoadReport clients, List<Long> lost) {
 
     public PlannedMove {
         lost = List.copyOf(lost);

@@ -38,14 +38,14 @@ record TwoSiteHealth(SitesCluster cluster) {
                 TIMEOUT,
                 INTERVAL,
                 () -> {
-                    Optional<String> lack = lack();
+                    Optional<String> lack = unmetCondition();
                     lack.ifPresent(last::set);
                     return lack.isEmpty();
                 });
     }
 
     /** Returns the first unmet condition, or empty if the cluster is fully healthy. */
-    private Optional<String> lack() {
+    private Optional<String> unmetCondition() {
         Key<Topology> key = Key.topology(LabClusterFile.CLUSTER);
         Topology atA = cluster.etcd(Site.A).get(key).orElse(null);
         Topology atB = cluster.etcd(Site.B).get(key).orElse(null);

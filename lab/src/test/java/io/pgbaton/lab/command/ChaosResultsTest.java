@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.lab.chaos.ChaosReport;
 import io.pgbaton.lab.chaos.RoundResult;
+import io.pgbaton.lab.chaos.RoundResult.Injected;
 import io.pgbaton.lab.chaos.RoundResult.Outcome;
-import io.pgbaton.lab.chaos.RoundResult.Struck;
 import io.pgbaton.lab.chaos.fault.FaultKind;
 import io.pgbaton.lab.chaos.fault.PlannedFault;
 import io.pgbaton.lab.chaos.history.Violation;
@@ -91,7 +91,7 @@ class ChaosResultsTest {
             int number, long gapMillis, List<Violation> violations, FaultKind... kinds) {
         return new RoundResult(
                 number,
-                Stream.of(kinds).map(ChaosResultsTest::struck).toList(),
+                Stream.of(kinds).map(ChaosResultsTest::injected).toList(),
                 Outcome.RECOVERED,
                 List.of(),
                 Optional.empty(),
@@ -103,7 +103,7 @@ class ChaosResultsTest {
                 Path.of("round-" + number));
     }
 
-    private static Struck struck(FaultKind kind) {
-        return new Struck(new PlannedFault(kind, 0, Duration.ZERO, Duration.ofSeconds(3)), "pg1");
+    private static Injected injected(FaultKind kind) {
+        return new Injected(new PlannedFault(kind, 0, Duration.ZERO, Duration.ofSeconds(3)), "pg1");
     }
 }

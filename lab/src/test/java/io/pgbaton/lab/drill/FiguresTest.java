@@ -19,8 +19,8 @@ class FiguresTest {
     @Test
     void shouldDivideTheTimeBetweenThePhases() {
         // Given
-        List<Envelope> heard =
-                heard(
+        List<Envelope> received =
+                received(
                         new RecoveryStarted("c", 2, "failover", "pg1", "dead", false, after(120)),
                         new RecoveryAdvanced("c", 2, "PROMOTING", "pg2", null, after(160)),
                         new RecoveryAdvanced("c", 2, "SEALING", "pg2", null, after(190)),
@@ -28,7 +28,7 @@ class FiguresTest {
                         new PoolApplied("c", "rw", 2, "pg2:5432", 3, after(235)));
 
         // When
-        Figures figures = Figures.of(KILLED, 2, heard);
+        Figures figures = Figures.of(KILLED, 2, received);
 
         // Then
         assertThat(figures.detect()).contains(120.0);
@@ -41,11 +41,12 @@ class FiguresTest {
     @Test
     void shouldIgnoreOtherEpochs() {
         // Given
-        List<Envelope> heard =
-                heard(topology(1, after(-500)), topology(2, after(230)), topology(3, after(900)));
+        List<Envelope> received =
+                received(
+                        topology(1, after(-500)), topology(2, after(230)), topology(3, after(900)));
 
         // When
-        Figures figures = Figures.of(KILLED, 2, heard);
+        Figures figures = Figures.of(KILLED, 2, received);
 
         // Then
         assertThat(figures.pools()).isEmpty();
@@ -56,7 +57,7 @@ class FiguresTest {
         return new TopologyChanged("c", epoch, "pg2", 2, List.of("pg3"), 1, false, at, "failover");
     }
 
-    private static List<Envelope> heard(Event... events) {
+    private static List<Envelope> received(Event... events) {
         return Stream.of(events).map(event -> Envelope.of("/pgbaton/test", KILLED, event)).toList();
     }
 

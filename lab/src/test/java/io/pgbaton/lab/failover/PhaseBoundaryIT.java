@@ -168,7 +168,7 @@ class PhaseBoundaryIT {
             await().atMost(TIMEOUT).until(() -> trigger.victim().isPresent());
             alarm.reconnectPrimary();
             await().atMost(TIMEOUT).until(() -> topology().epoch().compareTo(before.epoch()) > 0);
-            thaw.mended();
+            thaw.recovered();
 
             // Then
             ADOPTED.assertWritesGoOn(load, primary.name());
@@ -191,7 +191,7 @@ class PhaseBoundaryIT {
     void shouldSwitchOverOnRequestWithoutAFailedStatement() {
         // When
         DrillOutcome outcome;
-        try (FailoverDrill drill = new FailoverDrill(lab, 4, 100, SwitchoverOrder::give)) {
+        try (FailoverDrill drill = new FailoverDrill(lab, 4, 100, SwitchoverOrder::submit)) {
             outcome = drill.run(FailoverDrill.Listener.NONE);
         }
 
@@ -247,7 +247,7 @@ class PhaseBoundaryIT {
         }
 
         @Override
-        public void mended() {
+        public void recovered() {
             epoch = topology().epoch().number();
             promises = Promises.of(lab);
             BoundaryTrigger.Victim victim = trigger.victim().orElseThrow();

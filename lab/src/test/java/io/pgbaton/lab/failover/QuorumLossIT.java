@@ -139,7 +139,7 @@ class QuorumLossIT {
         }
 
         @Override
-        public void heard(Envelope event) {
+        public void received(Envelope event) {
             if (event.data() instanceof NodeObserved seen
                     && seen.node().equals(primary)
                     && seen.outcome() == ProbeOutcome.REFUSED

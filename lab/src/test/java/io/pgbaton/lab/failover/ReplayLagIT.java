@@ -55,7 +55,7 @@ class ReplayLagIT {
                         "takes over with a delay: " + slow + " must first replay",
                         "of WAL, which takes about");
                 CLUSTER.awaitStatus("standby-behind", slow + " lags in replay");
-                SwitchoverOrder.give(lab, primary.name(), before.rule().voters().first());
+                SwitchoverOrder.submit(lab, primary.name(), before.rule().voters().first());
                 SwitchoverRequest refused = SwitchoverOrder.awaitEnd(lab);
                 assertThat(refused.state()).isEqualTo(SwitchoverRequest.State.REFUSED);
                 assertThat(refused.toString()).contains(slow + " has", "bytes of WAL to replay");

@@ -159,14 +159,14 @@ class TlsIT {
         lab.start("etcd1");
         Health.await(lab);
         String old = CLUSTER.topology().primary();
-        List<String> heard = new CopyOnWriteArrayList<>();
+        List<String> received = new CopyOnWriteArrayList<>();
         try (LabEvents feed =
                 LabEvents.follow(
                         lab,
                         Set.of(Topic.TOPOLOGY),
                         event -> {
                             if (event.data() instanceof TopologyChanged changed) {
-                                heard.add(changed.primary());
+                                received.add(changed.primary());
                             }
                         })) {
             // When
@@ -178,7 +178,9 @@ class TlsIT {
                     "another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
             lab.start("kafka1");
             Await.until(
-                    "the event of it", TIMEOUT, () -> heard.contains(CLUSTER.topology().primary()));
+                    "the event of it",
+                    TIMEOUT,
+                    () -> received.contains(CLUSTER.topology().primary()));
         }
         lab.restart(old);
         Health.await(lab);

@@ -106,7 +106,7 @@ class MonitoringIT {
         String primary = LAB.topology().primary();
         List<PostgresServer> standbys =
                 lab.nodes().stream().filter(node -> !node.name().equals(primary)).toList();
-        List<String> nobody = List.of("coordinator-1", "coordinator-2", "coordinator-3");
+        List<String> coordinators = List.of("coordinator-1", "coordinator-2", "coordinator-3");
         try {
             // When, Then
             aBackupWasTaken(lab);
@@ -129,7 +129,7 @@ class MonitoringIT {
             awaitFiring("PgbatonNotWritable");
             awaitFiring("PgbatonAlert");
             others.forEach(lab::start);
-            nobody.forEach(lab::kill);
+            coordinators.forEach(lab::kill);
             awaitFiring("PgbatonNobodyDecides");
             lab.kill("etcd2");
             lab.kill("etcd3");
@@ -137,7 +137,7 @@ class MonitoringIT {
             lab.kill("gateway-1");
             awaitFiring("PgbatonUnseen");
             List.of("etcd2", "etcd3", "gateway-1").forEach(lab::start);
-            nobody.forEach(lab::start);
+            coordinators.forEach(lab::start);
         } finally {
             prometheus.destroy();
             prometheus.waitFor();

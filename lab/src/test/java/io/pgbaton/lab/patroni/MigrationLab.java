@@ -225,7 +225,7 @@ final class MigrationLab {
                             action.run();
                             LabPools.awaitSettled(lab);
                         });
-        assertThat(report.flawless()).as("%s", report).isTrue();
+        assertThat(report.hasNoErrors()).as("%s", report).isTrue();
         assertThat(onAllNodes("select pg_postmaster_start_time()")).isEqualTo(starts);
     }
 

@@ -217,7 +217,7 @@ class PgpoolChainIT {
                 "a switchover to " + node,
                 TIMEOUT,
                 () -> {
-                    SwitchoverOrder.give(lab, ADOPTED.topology().primary(), node);
+                    SwitchoverOrder.submit(lab, ADOPTED.topology().primary(), node);
                     return SwitchoverOrder.awaitEnd(lab).state() == SwitchoverRequest.State.DONE;
                 });
     }

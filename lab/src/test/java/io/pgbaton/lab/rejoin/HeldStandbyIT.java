@@ -241,7 +241,7 @@ class HeldStandbyIT {
 
         // When
         try {
-            SwitchoverOrder.give(lab, primary);
+            SwitchoverOrder.submit(lab, primary);
             assertThat(SwitchoverOrder.awaitEnd(lab).state())
                     .isEqualTo(SwitchoverRequest.State.ROLLED_BACK);
         } finally {

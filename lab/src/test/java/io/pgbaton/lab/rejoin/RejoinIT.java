@@ -131,7 +131,7 @@ class RejoinIT {
         assertThat(LabAdoption.cli(CLUSTER.lab(), "history", after.epoch().toString()))
                 .contains(primary.name() + ", rewound", "; lost " + rejoin.lost());
         assertThat(DIVERGED.rowsOn(primary)).isZero();
-        Await.until("it to be told", TIMEOUT, () -> told(after, primary));
+        Await.until("it to be told", TIMEOUT, () -> isAnnounced(after, primary));
     }
 
     /**
@@ -157,7 +157,7 @@ class RejoinIT {
         }
     }
 
-    private static boolean told(Topology after, PostgresServer node) {
+    private static boolean isAnnounced(Topology after, PostgresServer node) {
         return CLUSTER.etcd()
                 .get(Key.rejoin(LabClusterFile.CLUSTER, after.epoch(), node.name()))
                 .filter(Rejoin::told)

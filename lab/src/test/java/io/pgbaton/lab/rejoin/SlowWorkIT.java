@@ -62,7 +62,7 @@ class SlowWorkIT {
 
             // When
             if (planned) {
-                SwitchoverOrder.give(lab, before.primary());
+                SwitchoverOrder.submit(lab, before.primary());
             } else {
                 lab.kill(before.primary());
             }
@@ -93,7 +93,7 @@ class SlowWorkIT {
                         .formatted(blocker));
         SwitchoverOrder.carryOut(lab, old.name());
         Health.await(lab);
-        SwitchoverOrder.give(lab, CLUSTER.topology().primary(), old.name());
+        SwitchoverOrder.submit(lab, CLUSTER.topology().primary(), old.name());
         SwitchoverOrder.awaitEnd(lab);
         Health.await(lab);
         LabAdoption.reapply(lab, text -> text.replace("timeout: 60s", "timeout: 5s"));

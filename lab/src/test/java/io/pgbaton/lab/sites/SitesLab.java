@@ -169,7 +169,7 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
         PostgresServer old = lab().node(cluster().topology(site.other()).primary());
         PlannedMove move = PlannedMove.to(site, cluster());
         assertThat(move.after().primary()).isIn(site.nodes());
-        assertThat(move.clients().flawless()).as(move.clients().sentence()).isTrue();
+        assertThat(move.clients().hasNoErrors()).as(move.clients().sentence()).isTrue();
         assertThat(move.lost()).isEmpty();
         assertThat(recloned()).isEmpty();
         assertThat(cluster().etcd(site.other()).below(Key.epochsPrefix(CLUSTER), EpochRecord.class))

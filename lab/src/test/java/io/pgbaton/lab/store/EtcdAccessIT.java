@@ -100,7 +100,7 @@ class EtcdAccessIT {
         etcdctl("user", "grant-role", "pgbaton", "pgbaton");
         etcdctl("auth", "enable");
         try (Store store = connect(new EtcdAccess(own(), user))) {
-            List<String> heard = new CopyOnWriteArrayList<>();
+            List<String> received = new CopyOnWriteArrayList<>();
             long revision =
                     await().atMost(TIMEOUT)
                             .ignoreExceptionsInstanceOf(StoreUnavailable.class)
@@ -109,8 +109,8 @@ class EtcdAccessIT {
                     store.watch(
                             Key.ROOT,
                             revision + 1,
-                            changes -> changes.forEach(change -> heard.add(change.path())),
-                            () -> heard.clear())) {
+                            changes -> changes.forEach(change -> received.add(change.path())),
+                            () -> received.clear())) {
                 // When
                 lab.kill(HOST);
                 lab.start(HOST);
@@ -119,7 +119,7 @@ class EtcdAccessIT {
                 await().atMost(TIMEOUT)
                         .ignoreExceptionsInstanceOf(StoreUnavailable.class)
                         .until(() -> write(store) > revision);
-                await().atMost(TIMEOUT).until(() -> heard.contains(Key.fleet().path()));
+                await().atMost(TIMEOUT).until(() -> received.contains(Key.fleet().path()));
             }
             store.lease(Duration.ofSeconds(3)).close();
         }

@@ -35,14 +35,14 @@ class EventBusIT {
 
     private static Lab lab;
 
-    private final List<Event> heard = new CopyOnWriteArrayList<>();
+    private final List<Event> received = new CopyOnWriteArrayList<>();
     private final EventPublisher publisher =
             new EventPublisher(new Brokers(lab.kafkaBootstrap(), Map.of()), "/pgbaton/test/a");
     private final EventFollower follower =
             new EventFollower(
                     new Brokers(lab.kafkaBootstrap(), Map.of()),
                     EnumSet.allOf(Topic.class),
-                    envelope -> heard.add(envelope.data()));
+                    envelope -> received.add(envelope.data()));
 
     @BeforeAll
     static void startLab() {
@@ -72,7 +72,7 @@ class EventBusIT {
         publisher.publish(new NodeRejoined("orders", "pg1", 2, "rewound", Instant.EPOCH));
 
         // Then
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(heard).hasSize(2));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(received).hasSize(2));
     }
 
     @Test
@@ -89,7 +89,7 @@ class EventBusIT {
         lab.start(BROKER);
 
         // Then
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(heard).containsAll(sent));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(received).containsAll(sent));
         assertThat(publisher.dropped()).isZero();
         await().atMost(TIMEOUT)
                 .untilAsserted(
@@ -115,7 +115,7 @@ class EventBusIT {
         // Then
         assertThat(took).isLessThan(Duration.ofMillis(500));
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(heard).hasSizeGreaterThanOrEqualTo(1_000));
+                .untilAsserted(() -> assertThat(received).hasSizeGreaterThanOrEqualTo(1_000));
     }
 
     /**
@@ -158,10 +158,10 @@ class EventBusIT {
                 .untilAsserted(
                         () -> {
                             publisher.publish(alert(-1));
-                            assertThat(heard).isNotEmpty();
+                            assertThat(received).isNotEmpty();
                         });
         await().until(() -> publisher.queued() == 0);
-        heard.clear();
+        received.clear();
     }
 
     private static Event alert(int i) {

@@ -203,7 +203,7 @@ class KafkaTopicsIT {
     void shouldNeedNoOtherAclsThanTheManualLists() throws Exception {
         // Given
         grantAsTheManualSays();
-        List<Event> heard = new CopyOnWriteArrayList<>();
+        List<Event> received = new CopyOnWriteArrayList<>();
         Map<String, Object> gateway = new HashMap<>(brokers.settings());
         gateway.putAll(
                 Map.of(
@@ -217,7 +217,9 @@ class KafkaTopicsIT {
         try (EventPublisher publisher = new EventPublisher(brokers, "/pgbaton/test/a");
                 EventFollower _ =
                         new EventFollower(
-                                brokers, Set.of(Topic.ALERTS), event -> heard.add(event.data()));
+                                brokers,
+                                Set.of(Topic.ALERTS),
+                                event -> received.add(event.data()));
                 var inGroup =
                         new KafkaConsumer<>(
                                 gateway,
@@ -228,7 +230,7 @@ class KafkaTopicsIT {
                     .until(
                             () -> {
                                 publisher.publish(ALERT);
-                                return !heard.isEmpty();
+                                return !received.isEmpty();
                             });
             inGroup.subscribe(List.of(Topic.ALERTS.kafkaName()));
 

@@ -95,7 +95,10 @@ public final class SuiteCommand implements Callable<Integer> {
         List<Unit> units = all.split(shards).get(shard - 1);
         if (list) {
             units.forEach(unit -> print(unit, durations.expected(unit)));
-            say("these tests take about " + all.length(units).toMinutes() + " minutes in sequence");
+            print(
+                    "these tests take about "
+                            + all.length(units).toMinutes()
+                            + " minutes in sequence");
             return 0;
         }
         ResultStore store = openStore(catalog);
@@ -113,7 +116,7 @@ public final class SuiteCommand implements Callable<Integer> {
                             .collect(toMap(Result::unit, Result::seconds)));
         }
         if (unprivileged) {
-            say(
+            print(
                     catalog.upTo(Tier.CORE).stream()
                             .map(Unit::name)
                             .filter(name -> !ScriptUnits.UNPRIVILEGED.contains(name))
@@ -151,7 +154,7 @@ public final class SuiteCommand implements Callable<Integer> {
         ChangedSources changed =
                 new ChangedSources(operands, Subjects.of(checkout), UsedClasses.of(checkout));
         List<Unit> units = changed.select(catalog);
-        say(
+        print(
                 changed.selectingAll()
                         .map(path -> "all long tests are selected, because " + path + " changed")
                         .orElse(
@@ -181,12 +184,12 @@ public final class SuiteCommand implements Callable<Integer> {
         List<Unit> due =
                 units.stream().filter(u -> !resume || !localHistory(u, store).hasPassed()).toList();
         if (due.size() < units.size()) {
-            say((units.size() - due.size()) + " tests have already passed on these sources");
+            print((units.size() - due.size()) + " tests have already passed on these sources");
         }
         if (!unprivileged) {
             install(due);
         }
-        say("running %d tests; logs: %s".formatted(due.size(), store.current()));
+        print("running %d tests; logs: %s".formatted(due.size(), store.current()));
         Processes processes = new Processes();
         processes.endAllOnExit();
         InstantSource clock = InstantSource.system();
@@ -252,7 +255,7 @@ public final class SuiteCommand implements Callable<Integer> {
         System.out.printf("%-32s %5d s%n", unit.name(), expected.toSeconds());
     }
 
-    private static void say(String text) {
+    private static void print(String text) {
         System.err.println("pgbaton: " + text);
     }
 
@@ -261,7 +264,7 @@ public final class SuiteCommand implements Callable<Integer> {
         if (!(cause instanceof LabFailure failure)) {
             throw error;
         }
-        say(failure.what());
+        print(failure.what());
         System.err.println("         " + failure.advice());
         return Report.FAILED;
     }

@@ -58,7 +58,7 @@ class SwitchoverIT {
     void shouldSwitchOverWithoutAFailedStatement() {
         // When
         DrillOutcome outcome;
-        try (FailoverDrill drill = new FailoverDrill(lab, 4, 100, SwitchoverOrder::give)) {
+        try (FailoverDrill drill = new FailoverDrill(lab, 4, 100, SwitchoverOrder::submit)) {
             outcome = drill.run(FailoverDrill.Listener.NONE);
         }
 
@@ -149,7 +149,7 @@ class SwitchoverIT {
         begin(early);
         try (LoadClient load = ADOPTED.load()) {
             // When
-            SwitchoverOrder.give(lab, from, other(from));
+            SwitchoverOrder.submit(lab, from, other(from));
             Await.until(
                     "the early one to be waited for",
                     TIMEOUT,
@@ -182,7 +182,7 @@ class SwitchoverIT {
         try (LoadClient load = ADOPTED.load()) {
             // When
             lab.freeze(to);
-            SwitchoverOrder.give(lab, from, to);
+            SwitchoverOrder.submit(lab, from, to);
             SwitchoverRequest ended = SwitchoverOrder.awaitEnd(lab);
             lab.thaw(to);
 
@@ -228,7 +228,7 @@ class SwitchoverIT {
                                     .contains("no known blockers for a switchover"));
 
             // When
-            SwitchoverOrder.give(lab, from, to);
+            SwitchoverOrder.submit(lab, from, to);
             SwitchoverRequest ended = SwitchoverOrder.awaitEnd(lab);
 
             // Then
@@ -315,7 +315,7 @@ class SwitchoverIT {
      * nodes. Returns false if it finished first.
      */
     private static boolean caught() {
-        SwitchoverOrder.give(lab, topology().primary());
+        SwitchoverOrder.submit(lab, topology().primary());
         AtomicBoolean caught = new AtomicBoolean();
         Await.until(
                 "nodes to be touched",

@@ -32,7 +32,7 @@ public final class PgbatonReports implements AutoCloseable {
 
     private final Lab lab;
     private final EtcdJsonClient etcd;
-    private final List<Event> heard = new CopyOnWriteArrayList<>();
+    private final List<Event> received = new CopyOnWriteArrayList<>();
     private final LabEvents feed;
 
     /** Starts collecting recovery and alert events. */
@@ -43,12 +43,12 @@ public final class PgbatonReports implements AutoCloseable {
                 LabEvents.follow(
                         lab,
                         Set.of(Topic.RECOVERY, Topic.ALERTS),
-                        envelope -> heard.add(envelope.data()));
+                        envelope -> received.add(envelope.data()));
     }
 
     /** Returns the events received so far. */
     List<Event> events() {
-        return heard;
+        return received;
     }
 
     /**
@@ -106,7 +106,7 @@ public final class PgbatonReports implements AutoCloseable {
 
     /** Discards the events received so far, so that only later ones satisfy a wait. */
     void discardEvents() {
-        heard.clear();
+        received.clear();
     }
 
     /** Waits until the alert is not stored in etcd. */
@@ -134,7 +134,7 @@ public final class PgbatonReports implements AutoCloseable {
 
     private void awaitTold(Predicate<Event> wanted) {
         await().atMost(TIMEOUT.multipliedBy(2))
-                .untilAsserted(() -> assertThat(heard).anyMatch(wanted));
+                .untilAsserted(() -> assertThat(received).anyMatch(wanted));
     }
 
     @Override

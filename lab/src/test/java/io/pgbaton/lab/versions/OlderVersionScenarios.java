@@ -204,7 +204,7 @@ abstract class OlderVersionScenarios {
         cli(command);
         cluster.awaitWrites(load);
         LoadReport report = load.report(began);
-        assertThat(report.flawless()).as(report.sentence()).isTrue();
+        assertThat(report.hasNoErrors()).as(report.sentence()).isTrue();
     }
 
     private String cli(String... command) {

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param after how long each writer must commit without an error after the switchover, because a
  *     load balancer may close sessions late
  * @param comeback how long after the switchover the writers may take to commit again
- * @param patience the timeout for everything else
+ * @param timeout the timeout for everything else
  */
 record Pace(
         Duration pause,
@@ -21,7 +21,7 @@ record Pace(
         Duration before,
         Duration after,
         Duration comeback,
-        Duration patience) {
+        Duration timeout) {
 
     static final Pace DEFAULT =
             new Pace(

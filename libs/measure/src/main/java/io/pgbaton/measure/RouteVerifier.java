@@ -54,7 +54,7 @@ final class RouteVerifier {
             throw wrongRoute(primary, other.get());
         }
         if (!waits.await(
-                pace.patience(),
+                pace.timeout(),
                 () ->
                         primary.walPosition()
                                 .filter(now -> now.hasReached(found.place()))
@@ -77,7 +77,7 @@ final class RouteVerifier {
             try {
                 return writeAndVerify(table, primary);
             } catch (MeasurementException e) {
-                if (waits.interrupted() || Waits.elapsed(began, pace.patience())) {
+                if (waits.interrupted() || Waits.elapsed(began, pace.timeout())) {
                     throw e;
                 }
                 waits.sleep(pace.retry());
@@ -93,7 +93,7 @@ final class RouteVerifier {
             if (place.isPresent()) {
                 return place.get();
             }
-            if (Waits.elapsed(began, pace.patience())) {
+            if (Waits.elapsed(began, pace.timeout())) {
                 throw new MeasurementException(primary.notObservedMessage());
             }
             waits.sleep(pace.retry());

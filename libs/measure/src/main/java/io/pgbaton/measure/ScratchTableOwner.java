@@ -77,7 +77,7 @@ final class ScratchTableOwner {
                 table.drop(session);
                 created = null;
             } catch (NodeException e) {
-                if (Waits.elapsed(began, pace.patience())) {
+                if (Waits.elapsed(began, pace.timeout())) {
                     problems.accept(
                             "could not drop the test table; run on the primary: drop table if exists "
                                     + table.name());

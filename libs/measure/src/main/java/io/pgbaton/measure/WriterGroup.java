@@ -61,7 +61,7 @@ final class WriterGroup {
     /** Stops the writers, and waits for them to end. */
     void stop() {
         writers.forEach(Writer::stop);
-        long deadline = System.nanoTime() + pace.patience().toNanos();
+        long deadline = System.nanoTime() + pace.timeout().toNanos();
         try {
             for (Writer writer : writers) {
                 writer.awaitEnd(deadline);

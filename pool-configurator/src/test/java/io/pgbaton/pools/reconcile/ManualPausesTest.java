@@ -48,7 +48,7 @@ class ManualPausesTest {
         // Then
         assertThat(fixture.pgbouncer.paused()).containsExactly("bills");
         assertThat(fixture.pgbouncer.loaded()).isEqualTo(PoolFixture.AT_2);
-        PoolFixture.soon(() -> assertThat(fixture.told(PoolDrifted.class)).hasSize(1));
+        PoolFixture.soon(() -> assertThat(fixture.published(PoolDrifted.class)).hasSize(1));
     }
 
     @ParameterizedTest

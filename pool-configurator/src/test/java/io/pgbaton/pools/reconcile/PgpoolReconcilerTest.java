@@ -50,7 +50,7 @@ class PgpoolReconcilerTest {
         assertThat(pgpool.orders()).containsExactly("lead 2", "attach 1", "attach 3");
         soon(
                 () ->
-                        assertThat(fixture.told(PoolApplied.class))
+                        assertThat(fixture.published(PoolApplied.class))
                                 .extracting(PoolApplied::target)
                                 .containsExactly("10.0.0.1:5432", "10.0.0.2:5432"));
     }
@@ -66,7 +66,7 @@ class PgpoolReconcilerTest {
         pgpool.foreign(true);
 
         // Then
-        soon(() -> assertThat(fixture.told(PoolFailed.class)).isNotEmpty());
+        soon(() -> assertThat(fixture.published(PoolFailed.class)).isNotEmpty());
         assertThat(pgpool.used()).doesNotContain(1);
         pgpool.foreign(false);
         soon(() -> assertThat(pgpool.leadsToThePrimary()).isTrue());
@@ -83,7 +83,7 @@ class PgpoolReconcilerTest {
 
         // Then
         still(() -> assertThat(pgpool.orders()).isEmpty());
-        assertThat(fixture.told(PoolPaused.class)).isEmpty();
+        assertThat(fixture.published(PoolPaused.class)).isEmpty();
     }
 
     /** A duplicate command would close the sessions of clients that have just reconnected. */
@@ -162,13 +162,13 @@ class PgpoolReconcilerTest {
         // Then
         soon(
                 () ->
-                        assertThat(fixture.told(PoolFailed.class))
+                        assertThat(fixture.published(PoolFailed.class))
                                 .extracting(PoolFailed::reason)
                                 .containsExactly("does not take the password"));
         assertThat(worker.state()).isEqualTo(new PoolState.Serving(new Epoch(1)));
         pgpool.deaf(false);
         soon(() -> assertThat(worker.status().failure()).isNull());
-        assertThat(fixture.told(PoolFailed.class)).hasSize(1);
+        assertThat(fixture.published(PoolFailed.class)).hasSize(1);
     }
 
     @Test
@@ -186,7 +186,7 @@ class PgpoolReconcilerTest {
         soon(() -> assertThat(pgpool.used()).containsExactlyInAnyOrder(1, 2, 3));
         soon(
                 () ->
-                        assertThat(fixture.told(PoolFailed.class))
+                        assertThat(fixture.published(PoolFailed.class))
                                 .extracting(PoolFailed::reason)
                                 .containsExactly("no session"));
     }

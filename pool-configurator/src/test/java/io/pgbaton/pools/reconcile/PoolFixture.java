@@ -182,7 +182,7 @@ final class PoolFixture implements AutoCloseable {
         return recorded;
     }
 
-    <E extends Event> List<E> told(Class<E> type) {
+    <E extends Event> List<E> published(Class<E> type) {
         return events.stream().filter(type::isInstance).map(type::cast).toList();
     }
 

@@ -40,8 +40,8 @@ class PoolPauseTest {
         unbounded.declare(Declarations.of(1, "pg1").build());
         // Then
         soon(() -> assertThat(unbounded.pgbouncer.paused()).isEmpty());
-        soon(() -> assertThat(unbounded.told(PoolPaused.class)).hasSize(1));
-        soon(() -> assertThat(unbounded.told(PoolResumed.class)).hasSize(1));
+        soon(() -> assertThat(unbounded.published(PoolPaused.class)).hasSize(1));
+        soon(() -> assertThat(unbounded.published(PoolResumed.class)).hasSize(1));
     }
 
     @Test
@@ -54,7 +54,7 @@ class PoolPauseTest {
         // Then
         soon(() -> assertThat(pgbouncer.paused()).isEmpty());
         still(() -> assertThat(pgbouncer.paused()).isEmpty());
-        soon(() -> assertThat(fixture.told(PoolPaused.class)).hasSize(1));
+        soon(() -> assertThat(fixture.published(PoolPaused.class)).hasSize(1));
     }
 
     @Test
@@ -76,7 +76,7 @@ class PoolPauseTest {
         assertThat(pgbouncer.loaded()).isEqualTo(AT_2);
         assertThat(pgbouncer.log()).doesNotContain("resume orders at 10.0.0.1");
         soon(() -> assertThat(fixture.recorded()).isEqualTo(new Epoch(2)));
-        assertThat(fixture.told(PoolResumed.class)).isEmpty();
+        assertThat(fixture.published(PoolResumed.class)).isEmpty();
     }
 
     @Test
@@ -85,7 +85,7 @@ class PoolPauseTest {
         fixture.serving();
         fixture.declare(Declarations.of(1, "pg1").journal(2, RecoveryPhase.REVOKING).build());
         soon(() -> assertThat(pgbouncer.paused()).hasSize(2));
-        soon(() -> assertThat(fixture.told(PoolPaused.class)).hasSize(1));
+        soon(() -> assertThat(fixture.published(PoolPaused.class)).hasSize(1));
         // When
         pgbouncer.restart();
         // Then
@@ -106,7 +106,7 @@ class PoolPauseTest {
         // Then
         soon(() -> assertThat(fixture.quiet).containsExactly(new Epoch(2)));
         assertThat(pgbouncer.paused()).hasSize(2);
-        assertThat(fixture.told(PoolDrifted.class)).isEmpty();
+        assertThat(fixture.published(PoolDrifted.class)).isEmpty();
     }
 
     @Test
@@ -131,7 +131,7 @@ class PoolPauseTest {
         // When
         fixture.declare(Declarations.of(1, "pg1").journal(2, RecoveryPhase.REVOKING).build());
         // Then
-        soon(() -> assertThat(fixture.told(PoolPaused.class)).hasSize(1));
+        soon(() -> assertThat(fixture.published(PoolPaused.class)).hasSize(1));
         assertThat(fixture.quiet).isEmpty();
     }
 

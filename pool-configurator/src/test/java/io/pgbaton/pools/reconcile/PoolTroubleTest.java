@@ -36,7 +36,7 @@ class PoolTroubleTest {
         soon(() -> assertThat(pgbouncer.loaded()).isEqualTo(AT_1));
         soon(
                 () ->
-                        assertThat(fixture.told(PoolDrifted.class))
+                        assertThat(fixture.published(PoolDrifted.class))
                                 .singleElement()
                                 .matches(e -> e.found().contains("10.6.6.6")));
     }
@@ -66,7 +66,7 @@ class PoolTroubleTest {
         pgbouncer.down(false);
         // Then
         soon(() -> assertThat(pgbouncer.loaded()).isEqualTo(AT_2));
-        soon(() -> assertThat(fixture.told(PoolFailed.class)).hasSize(1));
+        soon(() -> assertThat(fixture.published(PoolFailed.class)).hasSize(1));
     }
 
     @Test
@@ -80,7 +80,7 @@ class PoolTroubleTest {
         still(() -> assertThat(pgbouncer.paused()).hasSize(2));
         soon(
                 () ->
-                        assertThat(fixture.told(PoolFailed.class))
+                        assertThat(fixture.published(PoolFailed.class))
                                 .singleElement()
                                 .matches(e -> e.reason().contains("make room")));
         // When
@@ -100,7 +100,7 @@ class PoolTroubleTest {
         // Then
         soon(
                 () ->
-                        assertThat(fixture.told(PoolFailed.class))
+                        assertThat(fixture.published(PoolFailed.class))
                                 .singleElement()
                                 .matches(e -> e.reason().contains("%include")));
     }
@@ -112,11 +112,11 @@ class PoolTroubleTest {
         fixture.storeAway(true);
         fixture.declare(Declarations.of(2, "pg2").build());
         soon(() -> assertThat(pgbouncer.loaded()).isEqualTo(AT_2));
-        soon(() -> assertThat(fixture.told(PoolApplied.class)).hasSize(2));
+        soon(() -> assertThat(fixture.published(PoolApplied.class)).hasSize(2));
         // When
         fixture.storeAway(false);
         // Then
         soon(() -> assertThat(fixture.recorded()).isEqualTo(new Epoch(2)));
-        soon(() -> assertThat(fixture.told(PoolApplied.class)).hasSize(2));
+        soon(() -> assertThat(fixture.published(PoolApplied.class)).hasSize(2));
     }
 }

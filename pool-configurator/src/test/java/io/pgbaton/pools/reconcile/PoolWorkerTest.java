@@ -30,7 +30,7 @@ class PoolWorkerTest {
         assertThat(pgbouncer.loaded()).isEqualTo(AT_1);
         soon(
                 () ->
-                        assertThat(fixture.told(PoolApplied.class))
+                        assertThat(fixture.published(PoolApplied.class))
                                 .singleElement()
                                 .matches(
                                         e -> e.epoch() == 1 && e.target().equals("10.0.0.1:5432")));
@@ -46,7 +46,7 @@ class PoolWorkerTest {
         fixture.declare(Declarations.of(2, "pg1").build());
         // Then
         still(() -> assertThat(pgbouncer.loaded()).isEqualTo(AT_2));
-        soon(() -> assertThat(fixture.told(PoolFailed.class)).hasSize(1));
+        soon(() -> assertThat(fixture.published(PoolFailed.class)).hasSize(1));
     }
 
     @Test
@@ -57,7 +57,7 @@ class PoolWorkerTest {
         // When
         fixture.declare(Declarations.of(4, "pg1").build());
         // Then
-        soon(() -> assertThat(fixture.told(PoolFailed.class)).hasSize(1));
+        soon(() -> assertThat(fixture.published(PoolFailed.class)).hasSize(1));
         assertThat(pgbouncer.log()).isEmpty();
         assertThat(worker.status().failure()).contains("lower than epoch 5");
     }
@@ -70,7 +70,7 @@ class PoolWorkerTest {
         // When
         fixture.declare(Declarations.of(4, "pg1").suspicion(4, "pg1", 7, Instant.now()).build());
         // Then
-        soon(() -> assertThat(fixture.told(PoolFailed.class)).hasSize(1));
+        soon(() -> assertThat(fixture.published(PoolFailed.class)).hasSize(1));
         assertThat(pgbouncer.log()).isEmpty();
     }
 

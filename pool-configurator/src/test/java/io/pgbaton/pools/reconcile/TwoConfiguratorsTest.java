@@ -59,7 +59,8 @@ class TwoConfiguratorsTest {
                             });
             assertThat(written(fixture.pgbouncer)).isSorted();
             Set<Long> announced = new HashSet<>();
-            assertThat(fixture.told(PoolApplied.class)).allMatch(e -> announced.add(e.epoch()));
+            assertThat(fixture.published(PoolApplied.class))
+                    .allMatch(e -> announced.add(e.epoch()));
         }
     }
 

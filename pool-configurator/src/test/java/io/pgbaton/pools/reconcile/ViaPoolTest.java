@@ -55,7 +55,7 @@ class ViaPoolTest {
         // Then
         still(() -> assertThat(pgbouncer.paused()).isNotEmpty());
         assertThat(fixture.recorded()).isEqualTo(new Epoch(1));
-        assertThat(fixture.told(PoolResumed.class)).isEmpty();
+        assertThat(fixture.published(PoolResumed.class)).isEmpty();
         behind.ledTo(2);
         soon(() -> assertThat(fixture.recorded()).isEqualTo(new Epoch(2)));
         assertThat(pgbouncer.paused()).isEmpty();

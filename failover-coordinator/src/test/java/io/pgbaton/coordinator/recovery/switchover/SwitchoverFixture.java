@@ -133,7 +133,7 @@ public final class SwitchoverFixture {
                 .orElseThrow();
     }
 
-    List<Event> told() {
+    List<Event> published() {
         return fixture.reported;
     }
 

@@ -33,7 +33,7 @@ class SwitchoverTest {
         assertThat(fixture.r2.standby).isFalse();
         assertThat(fixture.r1.fenced()).isTrue();
         assertThat(fixture.r3.files.get("primary_conninfo")).contains("r2.invalid");
-        assertThat(fixture.told()).hasAtLeastOneElementOfType(RecoveryCompleted.class);
+        assertThat(fixture.published()).hasAtLeastOneElementOfType(RecoveryCompleted.class);
         assertThat(fixture.journalStore.requests().switchover().orElseThrow().state())
                 .isEqualTo(SwitchoverRequest.State.RUNNING);
         assertThat(fixture.journalStore.requests().hold()).isEmpty();

@@ -42,7 +42,7 @@ public record Fault(
     }
 
     /** Injects the fault, and returns once it is in effect. */
-    public void strike() {
+    public void inject() {
         onStrike.run();
     }
 

@@ -108,7 +108,7 @@ final class HostFaults {
                 nodes,
                 () -> {
                     StoredTopologies.await(lab);
-                    outage.strike();
+                    outage.inject();
                     nodes.forEach(lab::kill);
                     nodes.forEach(lab::restart);
                     Await.until(

@@ -49,11 +49,14 @@ final class PresenceCheck {
             }
         }
         lists.keys()
-                .forEach(list -> found.addAll(strangers(list, lists.elements(list), byElement)));
+                .forEach(
+                        list ->
+                                found.addAll(
+                                        unexpectedElements(list, lists.elements(list), byElement)));
         return found;
     }
 
-    private static List<Violation> strangers(
+    private static List<Violation> unexpectedElements(
             int list, List<Long> elements, Map<Long, Append> byElement) {
         List<Violation> found = new ArrayList<>();
         Set<Long> before = new HashSet<>();

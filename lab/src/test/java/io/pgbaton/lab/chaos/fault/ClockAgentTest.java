@@ -42,13 +42,13 @@ class ClockAgentTest {
     @Test
     void shouldShiftAndRestoreTheWallClockOfARunningJvm() throws IOException {
         // Given
-        assertThat(told()).isCloseTo(Instant.now(), within(10, ChronoUnit.MINUTES));
+        assertThat(reportedTime()).isCloseTo(Instant.now(), within(10, ChronoUnit.MINUTES));
 
         // When
         ClockStep.set(clock.pid(), ClockAgent.jar(directory), Duration.ofHours(-1));
 
         // Then
-        assertThat(told())
+        assertThat(reportedTime())
                 .isCloseTo(
                         Instant.now().minus(Duration.ofHours(1)), within(10, ChronoUnit.MINUTES));
 
@@ -56,10 +56,10 @@ class ClockAgentTest {
         ClockStep.set(clock.pid(), ClockAgent.jar(directory), Duration.ZERO);
 
         // Then
-        assertThat(told()).isCloseTo(Instant.now(), within(10, ChronoUnit.MINUTES));
+        assertThat(reportedTime()).isCloseTo(Instant.now(), within(10, ChronoUnit.MINUTES));
     }
 
-    private Instant told() throws IOException {
+    private Instant reportedTime() throws IOException {
         Writer out = clock.outputWriter(StandardCharsets.UTF_8);
         out.write('\n');
         out.flush();

@@ -96,7 +96,7 @@ final class ControlSessionFixture {
     }
 
     /** Returns the log, with long statements abbreviated to one word. */
-    List<String> told() {
+    List<String> receivedStatements() {
         return log.stream()
                 .map(
                         sql ->
@@ -108,6 +108,6 @@ final class ControlSessionFixture {
 
     /** Returns the log without the lease checks, with long statements abbreviated to one word. */
     List<String> steps() {
-        return told().stream().filter(s -> !s.startsWith("check")).toList();
+        return receivedStatements().stream().filter(s -> !s.startsWith("check")).toList();
     }
 }

@@ -21,7 +21,7 @@ class ControlSessionTest {
         ControlSession control = fixture.open();
 
         // Then
-        assertThat(fixture.told())
+        assertThat(fixture.receivedStatements())
                 .containsExactly(
                         "check 800",
                         "dial",

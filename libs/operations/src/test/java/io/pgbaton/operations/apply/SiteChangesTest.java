@@ -42,9 +42,9 @@ class SiteChangesTest {
 
     @Test
     void shouldAskWhichSiteThisIs() {
-        assertThat(told(ClusterFile.read(TWO, "a test").check(store, null)))
+        assertThat(refusalMessage(ClusterFile.read(TWO, "a test").check(store, null)))
                 .contains("--site a or --site b");
-        assertThat(told(check(ONE, "a"))).contains("has no spec.sites");
+        assertThat(refusalMessage(check(ONE, "a"))).contains("has no spec.sites");
     }
 
     @Test
@@ -53,8 +53,8 @@ class SiteChangesTest {
         adopted(ONE, 1003, "pg2", "pg3");
 
         // When, Then
-        assertThat(told(check(TWO, "a"))).contains("swap sites.first and sites.second");
-        assertThat(told(check(TWO, "b"))).contains("use --site a");
+        assertThat(refusalMessage(check(TWO, "a"))).contains("swap sites.first and sites.second");
+        assertThat(refusalMessage(check(TWO, "b"))).contains("use --site a");
         assertThat(check(TWO.replace("first: a, second: b", "first: b, second: a"), "a"))
                 .isInstanceOf(Admitted.class);
     }
@@ -65,7 +65,7 @@ class SiteChangesTest {
         adopted(ClusterFiles.text(5, "pg%d", "10.0.0.%d", ""), 2, "pg2", "pg4");
 
         // When, Then
-        assertThat(told(check(TWO, "a"))).contains("pg4 is a voter at this site");
+        assertThat(refusalMessage(check(TWO, "a"))).contains("pg4 is a voter at this site");
     }
 
     @Test
@@ -74,12 +74,16 @@ class SiteChangesTest {
         adopted(SiteText.forSite(TWO, "b"), 2, "pg2", "pg3");
 
         // When, Then
-        assertThat(told(check(TWO, "a"))).contains("this etcd belongs to site b");
-        assertThat(told(check(TWO.replace("first: a, second: b", "first: b, second: a"), "b")))
+        assertThat(refusalMessage(check(TWO, "a"))).contains("this etcd belongs to site b");
+        assertThat(
+                        refusalMessage(
+                                check(
+                                        TWO.replace("first: a, second: b", "first: b, second: a"),
+                                        "b")))
                 .contains("they cannot be changed");
-        assertThat(told(check(TWO.replace("3, site: a", "3, site: b"), "b")))
+        assertThat(refusalMessage(check(TWO.replace("3, site: a", "3, site: b"), "b")))
                 .contains("pg3 cannot be moved to the other site");
-        assertThat(told(ClusterFile.read(ONE, "a test").check(store, null)))
+        assertThat(refusalMessage(ClusterFile.read(ONE, "a test").check(store, null)))
                 .contains("this is the standby site");
     }
 
@@ -102,7 +106,7 @@ class SiteChangesTest {
         return ClusterFile.read(yaml, "a test").forSite(site).check(store, null);
     }
 
-    private static String told(Checked checked) {
+    private static String refusalMessage(Checked checked) {
         return ((Refused) checked).message();
     }
 }

@@ -19,7 +19,7 @@ class WalFitnessTest {
 
     @Test
     void shouldReportHowMuchWalIsRetainedForAnAbsentStandbyAndSinceWhen() {
-        assertThat(told(slot("pgbaton_7_pg3", false, 1470, "extended")))
+        assertThat(findings(slot("pgbaton_7_pg3", false, 1470, "extended")))
                 .containsExactly(
                         "retains 1470 MB of WAL for pg3, which has been disconnected since "
                                 + TIME
@@ -32,7 +32,7 @@ class WalFitnessTest {
         fit.set("max_slot_wal_keep_size", "4096");
 
         // Then
-        assertThat(told(slot("cdc", false, 300, "reserved")))
+        assertThat(findings(slot("cdc", false, 300, "reserved")))
                 .containsExactly(
                         "retains 300 MB of WAL for the replication slot cdc, which has been inactive since "
                                 + TIME
@@ -41,16 +41,16 @@ class WalFitnessTest {
 
     @Test
     void shouldNotReportAShortAbsenceOrAWriteLoad() {
-        assertThat(told(slot("cdc", false, 256, "reserved"))).isEmpty();
-        assertThat(told(slot("cdc", true, 2048, "reserved"))).isEmpty();
-        assertThat(told(slot("pgbaton_7_pg2", true, 2048, "reserved"))).isEmpty();
+        assertThat(findings(slot("cdc", false, 256, "reserved"))).isEmpty();
+        assertThat(findings(slot("cdc", true, 2048, "reserved"))).isEmpty();
+        assertThat(findings(slot("pgbaton_7_pg2", true, 2048, "reserved"))).isEmpty();
     }
 
     /** Dropping such a slot would mean starting the upgrade again. */
     @Test
     void shouldIgnoreTheSlotsOfAMajorUpgradeUntilTheyRetainMuchWal() {
-        assertThat(told(slot("pgbaton_upgrade_16419", false, 2048, "extended"))).isEmpty();
-        assertThat(told(slot("pgbaton_back_5", false, 2049, "extended")))
+        assertThat(findings(slot("pgbaton_upgrade_16419", false, 2048, "extended"))).isEmpty();
+        assertThat(findings(slot("pgbaton_back_5", false, 2049, "extended")))
                 .singleElement()
                 .asString()
                 .contains("2049 MB of WAL for the major upgrade", "pgbaton major-upgrade status")
@@ -59,7 +59,7 @@ class WalFitnessTest {
 
     @Test
     void shouldReportAConnectedConsumerThatConfirmsNothing() {
-        assertThat(told(slot("cdc", true, 2049, "extended")))
+        assertThat(findings(slot("cdc", true, 2049, "extended")))
                 .singleElement()
                 .asString()
                 .contains("2049 MB", "cdc", "confirms nothing");
@@ -72,7 +72,7 @@ class WalFitnessTest {
                 new WalRetention.Slot("pgbaton_7_pg2", false, 0, SINCE, "lost", "idle_timeout");
 
         // Then
-        assertThat(told(new WalRetention(-1, List.of(slot), null)))
+        assertThat(findings(new WalRetention(-1, List.of(slot), null)))
                 .singleElement()
                 .asString()
                 .contains("idle_replication_slot_timeout")
@@ -81,11 +81,11 @@ class WalFitnessTest {
 
     @Test
     void shouldReportThatWalAStandbyNeedsIsOrWillSoonBeRemoved() {
-        assertThat(told(slot("pgbaton_7_pg2", false, 0, "lost")))
+        assertThat(findings(slot("pgbaton_7_pg2", false, 0, "lost")))
                 .singleElement()
                 .asString()
                 .contains("WAL that pg2 needs", "--reclone");
-        assertThat(told(slot("pgbaton_7_pg2", false, 10, "unreserved")))
+        assertThat(findings(slot("pgbaton_7_pg2", false, 10, "unreserved")))
                 .singleElement()
                 .asString()
                 .contains("is about to remove WAL that pg2 needs");
@@ -93,12 +93,12 @@ class WalFitnessTest {
 
     @Test
     void shouldReportAGrowingWalDirectoryWhateverTheCause() {
-        assertThat(told(new WalRetention(2048L << 20, List.of(), null))).isEmpty();
-        assertThat(told(new WalRetention(2049L << 20, List.of(), null)))
+        assertThat(findings(new WalRetention(2048L << 20, List.of(), null))).isEmpty();
+        assertThat(findings(new WalRetention(2049L << 20, List.of(), null)))
                 .singleElement()
                 .asString()
                 .startsWith("pg_wal holds 2049 MB, far more than max_wal_size");
-        assertThat(told(new WalRetention(2049L << 20, List.of(), SINCE)))
+        assertThat(findings(new WalRetention(2049L << 20, List.of(), SINCE)))
                 .singleElement()
                 .asString()
                 .startsWith(
@@ -107,7 +107,7 @@ class WalFitnessTest {
                                 + " no segment could be archived: fix archive_command");
     }
 
-    private List<String> told(WalRetention wal) {
+    private List<String> findings(WalRetention wal) {
         return WalFitness.of(ManagedBy.PGBATON, spec, "pg1", wal, fit.build().settings()).stream()
                 .map(ReadinessFinding::text)
                 .toList();

@@ -172,7 +172,7 @@ class BackInTimeModelTest {
             next.add(world.in(State.CANCELLED));
             // The decider arms the nodes and waits for all to flush a marker, so they must be
             // running.
-            if (RestoreAction.awaited(order(world), NODES, told(world)).isEmpty()
+            if (RestoreAction.awaited(order(world), NODES, reportedProgress(world)).isEmpty()
                     && world.all(Node::runs)) {
                 next.add(world.in(State.DONE));
             }
@@ -217,7 +217,7 @@ class BackInTimeModelTest {
                                 node.restored() ? "this" : "",
                                 true,
                                 restoration,
-                                told(world),
+                                reportedProgress(world),
                                 Set.copyOf(NODES),
                                 SOURCE)
                         .orElse(null);
@@ -231,7 +231,7 @@ class BackInTimeModelTest {
         };
     }
 
-    private static Map<String, RestoreProgress> told(World world) {
+    private static Map<String, RestoreProgress> reportedProgress(World world) {
         Map<String, RestoreProgress> reported = new HashMap<>();
         world.nodes()
                 .forEach(

@@ -26,7 +26,7 @@ class PgUpgradeFailureTest {
 
         // When
         String reported =
-                told("Checking for libraries   fatal\n\nA list is in the file:\n    " + list);
+                describe("Checking for libraries   fatal\n\nA list is in the file:\n    " + list);
 
         // Then
         assertThat(reported)
@@ -42,7 +42,11 @@ class PgUpgradeFailureTest {
         Files.writeString(log, "much\n\nmore\none\ntwo\nERROR:  no such type\n");
 
         // Then
-        assertThat(told("*failure*\n\nConsult the last few lines of \"" + log + "\" for the cause"))
+        assertThat(
+                        describe(
+                                "*failure*\n\nConsult the last few lines of \""
+                                        + log
+                                        + "\" for the cause"))
                 .endsWith(": one; two; ERROR:  no such type");
     }
 
@@ -60,20 +64,20 @@ class PgUpgradeFailureTest {
                         + "    \"corner\" \"point3\",\n".repeat(100));
 
         // Then
-        assertThat(told("Consult the last few lines of \"" + log + "\" for the cause"))
+        assertThat(describe("Consult the last few lines of \"" + log + "\" for the cause"))
                 .contains("type \"point3\" does not exist", "Command was: CREATE TABLE")
                 .doesNotContain("creating TABLE");
     }
 
     @Test
     void shouldOtherwiseQuoteTheEndOfPgUpgradesOutput() {
-        assertThat(told("a\nb\nno room\nFailure, exiting\n"))
+        assertThat(describe("a\nb\nno room\nFailure, exiting\n"))
                 .endsWith(": b; no room; Failure, exiting");
-        assertThat(told("see \"/no/such.log\"")).endsWith("such.log\"");
-        assertThat(told("")).isEqualTo("pg_upgrade exited with status 1");
+        assertThat(describe("see \"/no/such.log\"")).endsWith("such.log\"");
+        assertThat(describe("")).isEqualTo("pg_upgrade exited with status 1");
     }
 
-    private String told(String output) {
+    private String describe(String output) {
         return PgUpgradeFailure.of(made, new Program.Result(1, output));
     }
 
