@@ -2,7 +2,8 @@
 # shellcheck shell=bash
 
 # Matches the errors of Maven and its wrapper for a failed download or a full disk.
-not_the_sources='No space left|Failed to fetch|Could not transfer|Unknown ?[Hh]ost|Network is unreachable|Connection (refused|timed out)'
+# A failed download of metadata is only a warning: Maven asks each repository for an optional index.
+not_the_sources='No space left|Failed to fetch|Could not transfer artifact|Unknown ?[Hh]ost|Network is unreachable|Connection (refused|timed out)'
 
 is_built() { [[ -e $here/target/.built && -d $here/lab/target/lib && -d $here/cli/target/lib && -z $(newer_sources "$here/target/.built") ]]; }
 
