@@ -49,26 +49,27 @@
     <!-- jetcd 0.8.6 and later need Vert.x 5 and fail at the first call; the enforcer rule below bans them. -->
     <jetcd.version>0.8.5</jetcd.version>
     <operator-sdk.version>7.7.3</operator-sdk.version>
-    <kafka-broker.version>4.1.1</kafka-broker.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <kafka-broker.version>4.4.0</kafka-broker.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <error-prone.version>2.49.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <archunit.version>1.4.2</archunit.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <archunit.version>1.5.1</archunit.version>
+    <!-- jqwik 1.10 adds unrelated text to the output of the tests. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <assertj.version>3.27.6</assertj.version>
-    <victools.version>4.38.0</victools.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
-    <google-java-format.version>1.36.0</google-java-format.version>
+    <assertj.version>3.27.7</assertj.version>
+    <victools.version>5.0.0</victools.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
-    <compiler-plugin.version>3.14.1</compiler-plugin.version>
-    <jar-plugin.version>3.5.0</jar-plugin.version>
-    <surefire-plugin.version>3.5.4</surefire-plugin.version>
-    <dependency-plugin.version>3.8.1</dependency-plugin.version>
-    <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
-    <flatten-plugin.version>1.7.3</flatten-plugin.version>
-    <spotless-plugin.version>3.11.0</spotless-plugin.version>
-    <pitest-plugin.version>1.25.9</pitest-plugin.version>
+    <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <jar-plugin.version>3.5.1</jar-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
+    <dependency-plugin.version>3.11.0</dependency-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <flatten-plugin.version>1.10.2</flatten-plugin.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
+    <pitest-plugin.version>1.30.2</pitest-plugin.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
     <!-- Limits the heap, and silences the warnings about Unsafe and native access that Vert.x and Netty cause on Java 25. -->
@@ -208,7 +209,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -380,6 +381,10 @@
             </goals>
             <configuration>
               <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>pgbaton needs Maven 3.10 or later: run ./mvnw, which downloads it.</message>
+                </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[25,)</version>
                   <message>pgbaton needs JDK 25 or later: install one, for example from https://adoptium.net, and set JAVA_HOME to its directory.</message>

@@ -14,7 +14,7 @@
   <properties>
     <test.logging>-Djava.util.logging.manager=org.jboss.logmanager.LogManager</test.logging>
     <closure-compiler.version>v20261118</closure-compiler.version>
-    <commonmark.version>0.28.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
   </properties>
 

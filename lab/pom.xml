@@ -13,10 +13,21 @@
 
   <properties>
     <test.logging/>
-    <debezium.version>3.4.3.Final</debezium.version>
+    <debezium.version>3.8.0.Final</debezium.version>
     <luaj.version>3.0.1</luaj.version>
-    <selenium.version>4.53.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- Debezium needs a later client than the one that Quarkus selects for the services. -->
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka-broker.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -120,7 +131,11 @@
       <version>${debezium.version}</version>
       <scope>test</scope>
       <exclusions>
-        <!-- The embedded engine does not use Kafka Connect's web server. -->
+        <!-- The embedded engine uses neither Kafka Connect's file connectors nor its web server. -->
+        <exclusion>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-file</artifactId>
+        </exclusion>
         <exclusion>
           <groupId>org.eclipse.jetty</groupId>
           <artifactId>*</artifactId>
@@ -163,7 +178,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -255,7 +270,7 @@
                     <artifactItem>
                       <groupId>org.keycloak</groupId>
                       <artifactId>keycloak-quarkus-dist</artifactId>
-                      <version>26.7.3</version>
+                      <version>26.8.4</version>
                       <type>tar.gz</type>
                       <destFileName>keycloak.tar.gz</destFileName>
                       <outputDirectory>${project.build.directory}</outputDirectory>

@@ -13,6 +13,17 @@
   <packaging>pom</packaging>
   <description>The lab's Kafka broker, with its jars in a separate directory so that they are never on a service's class path</description>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- The broker needs the client of its own version, not the one that Quarkus selects for the services. -->
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka-broker.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -3,8 +3,9 @@ package io.pgbaton.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,11 +37,10 @@ class AsyncApiTest {
         assertThat(references).isNotEmpty();
         assertThat(references)
                 .filteredOn(reference -> reference.startsWith("#"))
-                .allSatisfy(
-                        reference ->
-                                assertThat(document.at(reference.substring(1)).isMissingNode())
-                                        .as(reference)
-                                        .isFalse());
+                .allSatisfy(reference ->
+                        assertThat(document.at(reference.substring(1)).isMissingNode())
+                                .as(reference)
+                                .isFalse());
         assertThat(references)
                 .filteredOn(reference -> !reference.startsWith("#"))
                 .hasSameSizeAs(EventType.values())
@@ -78,12 +78,13 @@ class AsyncApiTest {
         Map<String, String> headers =
                 EventCodec.headers(
                         Envelope.of("/pgbaton/test/a", Instant.now(), Examples.of(type)));
-        JsonNode sent = EventCodec.json().valueToTree(headers);
+        String sent = EventCodec.json().writeValueAsString(headers);
 
         // Then
-        var schemas = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
-        assertThat(schemas.getSchema(attributes).validate(sent)).isEmpty();
-        assertThat(schemas.getSchema(own).validate(sent)).isEmpty();
+        var schemas = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
+        assertThat(schemas.getSchema(attributes.toString()).validate(sent, InputFormat.JSON))
+                .isEmpty();
+        assertThat(schemas.getSchema(own.toString()).validate(sent, InputFormat.JSON)).isEmpty();
         assertThat(attributes.get("required"))
                 .extracting(JsonNode::asText)
                 .containsExactlyInAnyOrderElementsOf(headers.keySet());

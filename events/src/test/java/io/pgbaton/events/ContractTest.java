@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import java.io.IOException;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -49,7 +47,7 @@ class ContractTest {
 
         // Then
         assertThat(EventCodec.decode(EventCodec.headers(envelope), golden)).contains(envelope);
-        assertThat(schema(type).validate(tree(golden))).isEmpty();
+        assertThat(violations(type, golden)).isEmpty();
     }
 
     @ParameterizedTest
@@ -108,7 +106,8 @@ class ContractTest {
         byte[] newer =
                 """
                 {"cluster":"orders","node":"pg1","epoch":2,"how":"rewound",
-                 "at":"2026-11-21T09:30:00Z","mood":"good"}"""
+                 "at":"2026-11-21T09:30:00Z","mood":"good"}\
+                """
                         .getBytes(StandardCharsets.UTF_8);
 
         // When
@@ -116,7 +115,7 @@ class ContractTest {
 
         // Then
         assertThat(decoded).get().extracting(Envelope::data).isInstanceOf(NodeRejoined.class);
-        assertThat(schema(EventType.NODE_REJOINED).validate(tree(newer))).isEmpty();
+        assertThat(violations(EventType.NODE_REJOINED, newer)).isEmpty();
     }
 
     @ParameterizedTest
@@ -147,9 +146,7 @@ class ContractTest {
     @Test
     void shouldRequireWhatIsNotNullable() {
         // When
-        var problems =
-                schema(EventType.NODE_REJOINED)
-                        .validate(tree("{}".getBytes(StandardCharsets.UTF_8)));
+        var problems = violations(EventType.NODE_REJOINED, "{}".getBytes(StandardCharsets.UTF_8));
 
         // Then
         assertThat(problems)
@@ -168,22 +165,14 @@ class ContractTest {
         return Event.class.getPermittedSubclasses();
     }
 
-    private static JsonSchema schema(EventType type) {
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(
-                        new String(
-                                GeneratedFiles.read(
-                                        GeneratedFiles.MAIN.resolve(type.schemaResource())),
-                                StandardCharsets.UTF_8),
-                        SchemaValidatorsConfig.builder().formatAssertionsEnabled(true).build());
-    }
-
-    private static JsonNode tree(byte[] json) {
-        try {
-            return EventCodec.json().readTree(json);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static List<com.networknt.schema.Error> violations(EventType type, byte[] json) {
+        var config = SchemaRegistryConfig.builder().formatAssertionsEnabled(true).build();
+        byte[] schema = GeneratedFiles.read(GeneratedFiles.MAIN.resolve(type.schemaResource()));
+        return SchemaRegistry.withDefaultDialect(
+                        SpecificationVersion.DRAFT_2020_12,
+                        registry -> registry.schemaRegistryConfig(config))
+                .getSchema(new String(schema, StandardCharsets.UTF_8))
+                .validate(new String(json, StandardCharsets.UTF_8), InputFormat.JSON);
     }
 
     private static String pretty(Event event) {

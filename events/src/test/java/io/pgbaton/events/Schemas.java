@@ -1,18 +1,16 @@
 package io.pgbaton.events;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.victools.jsonschema.generator.FieldScope;
 import com.github.victools.jsonschema.generator.Option;
 import com.github.victools.jsonschema.generator.OptionPreset;
 import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
-import com.github.victools.jsonschema.module.jackson.JacksonModule;
-import java.io.UncheckedIOException;
+import com.github.victools.jsonschema.module.jackson.JacksonSchemaModule;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Generates the JSON Schema of each event from its record. Every component that is not
@@ -36,18 +34,14 @@ final class Schemas {
     }
 
     static String text(EventType type) {
-        try {
-            return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(of(type)) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(of(type)) + "\n";
     }
 
     private static SchemaGenerator generator() {
         SchemaGeneratorConfigBuilder builder =
                 new SchemaGeneratorConfigBuilder(
                                 MAPPER, SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
-                        .with(new JacksonModule())
+                        .with(new JacksonSchemaModule())
                         .with(Option.EXTRA_OPEN_API_FORMAT_VALUES)
                         .with(Option.MAP_VALUES_AS_ADDITIONAL_PROPERTIES);
         builder.forTypesInGeneral().withPropertySorter((unusedLeft, unusedRight) -> 0);

@@ -67,7 +67,10 @@ public final class KafkaFeed implements EventFeed {
             Set<TopicPartition> partitions = partitions(consumer, topics);
             seek(consumer, partitions, since);
             history(consumer, partitions, since).forEach(sink);
-            while (follow) {
+            if (!follow) {
+                return;
+            }
+            while (true) {
                 follow(consumer, partitions, sink);
                 partitions = refreshPartitions(consumer, topics, partitions);
             }

@@ -129,7 +129,7 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
 
     /**
      * Returns a formatted storage directory to copy. It is cached, because formatting needs a
-     * separate JVM.
+     * separate JVM. It has the metadata format of the packages and the image.
      */
     private Path formattedStorage() {
         Path storage = RunFolder.DATA.resolve("kafka-storage-1");
@@ -144,6 +144,7 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
                 List.of(
                         "kafka.tools.StorageTool",
                         "format",
+                        "--release-version=4.1",
                         "--cluster-id=" + CLUSTER_ID,
                         "--config=" + properties));
         Commands.run(command.toArray(String[]::new));

@@ -19,7 +19,9 @@ final class Precedence<T extends Operation> {
     Precedence(List<T> operations, ToIntFunction<T> measure) {
         this.byEnd =
                 new ArrayDeque<>(
-                        operations.stream().sorted(Comparator.comparingLong(T::ended)).toList());
+                        operations.stream()
+                                .sorted(Comparator.comparingLong(Operation::ended))
+                                .toList());
         this.measure = measure;
     }
 

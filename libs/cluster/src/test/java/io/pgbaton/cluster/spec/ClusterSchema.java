@@ -2,10 +2,10 @@ package io.pgbaton.cluster.spec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -25,8 +25,9 @@ final class ClusterSchema {
 
     static final JsonNode TREE = load();
 
-    private static final JsonSchema SCHEMA =
-            JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(TREE);
+    private static final Schema SCHEMA =
+            SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+                    .getSchema(TREE.toString());
 
     private ClusterSchema() {}
 
@@ -38,7 +39,9 @@ final class ClusterSchema {
 
     /** Returns the schema's errors for a document; empty if the document is valid. */
     static List<String> errors(JsonNode document) {
-        return SCHEMA.validate(document).stream().map(ValidationMessage::getMessage).toList();
+        return SCHEMA.validate(document.toString(), InputFormat.JSON).stream()
+                .map(Object::toString)
+                .toList();
     }
 
     /**

@@ -6,10 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SchemaId;
+import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.dialect.DialectId;
 import io.pgbaton.cluster.manual.ManualPages;
 import io.pgbaton.cluster.spec.SchemaSamples.Key;
 import java.io.IOException;
@@ -57,11 +58,11 @@ class ClusterSchemaTest {
     void shouldBeAValidSchema() {
         // Given
         var metaSchema =
-                JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
-                        .getSchema(SchemaLocation.of(SchemaId.V7));
+                SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+                        .getSchema(SchemaLocation.of(DialectId.DRAFT_7));
 
         // When, Then
-        assertThat(metaSchema.validate(ClusterSchema.TREE)).isEmpty();
+        assertThat(metaSchema.validate(ClusterSchema.TREE.toString(), InputFormat.JSON)).isEmpty();
     }
 
     @Test
@@ -303,10 +304,8 @@ class ClusterSchemaTest {
         // Given
         List<ManualPages.Block> blocks =
                 ManualPages.blocks().stream()
-                        .filter(
-                                block ->
-                                        block.page().startsWith("docs/")
-                                                && block.language().equals("yaml"))
+                        .filter(block ->
+                                block.page().startsWith("docs/") && block.language().equals("yaml"))
                         .toList();
 
         // When, Then
@@ -354,11 +353,8 @@ class ClusterSchemaTest {
                 TEXT_BLOCK
                         .matcher(Files.readString(source))
                         .results()
-                        .map(
-                                block ->
-                                        block.group(1)
-                                                .stripIndent()
-                                                .replaceAll("(?m)^ *%s\\\\?\\n", ""))
+                        .map(block ->
+                                block.group(1).stripIndent().replaceAll("(?m)^ *%s\\\\?\\n", ""))
                         .map(text -> text.replace("%s", "a").replace("%d", "1"))
                         .forEach(fixtures::add);
             }
