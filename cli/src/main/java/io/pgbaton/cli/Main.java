@@ -90,12 +90,11 @@ public final class Main {
                         || named.contains("completion")
                         || !Collections.disjoint(HELP, Arrays.asList(arguments));
         CommandLine line = new CommandLine(root);
-        commands.forEach(
-                (name, command) -> {
-                    if (all || named.contains(name)) {
-                        line.addSubcommand(command.get());
-                    }
-                });
+        commands.forEach((name, command) -> {
+            if (all || named.contains(name)) {
+                line.addSubcommand(command.get());
+            }
+        });
         addHelp(line);
         return line.setOut(out)
                 .setErr(err)
@@ -214,10 +213,9 @@ public final class Main {
 
     private static java.time.Duration duration(String text) {
         return io.pgbaton.cluster.spec.Quantity.lenientDuration(text)
-                .orElseThrow(
-                        () ->
-                                new CommandLine.TypeConversionException(
-                                        "'" + text + "' is not a duration such as 30s, 15m or 2h"));
+                .orElseThrow(() ->
+                        new CommandLine.TypeConversionException(
+                                "'" + text + "' is not a duration such as 30s, 15m or 2h"));
     }
 
     private static <T> CommandLine.ITypeConverter<T> by(Function<String, T> reader) {

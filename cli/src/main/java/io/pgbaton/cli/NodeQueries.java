@@ -78,13 +78,10 @@ public final class NodeQueries {
     public static Restore.Archiver archiver(ClusterSpec spec, Optional<String> primary) {
         return (file, arrived) ->
                 primary.filter(node -> spec.node(node).isPresent())
-                        .map(
-                                node ->
-                                        ask(
-                                                dialer ->
-                                                        new ArchiverWait(
-                                                                        dialer, spec, node, TIMEOUT)
-                                                                .await(file, arrived)))
+                        .map(node ->
+                                ask(dialer ->
+                                        new ArchiverWait(dialer, spec, node, TIMEOUT)
+                                                .await(file, arrived)))
                         .orElse(false);
     }
 
@@ -129,17 +126,15 @@ public final class NodeQueries {
     }
 
     private static <T> T answered(String node, Question<T> question) {
-        return ask(
-                dialer -> {
-                    try {
-                        return question.ask(dialer);
-                    } catch (NodeException e) {
-                        throw new CommandException(
-                                "cannot query %s: %s; see: pgbaton status"
-                                        .formatted(node, e.getMessage()),
-                                e);
-                    }
-                });
+        return ask(dialer -> {
+            try {
+                return question.ask(dialer);
+            } catch (NodeException e) {
+                throw new CommandException(
+                        "cannot query %s: %s; see: pgbaton status".formatted(node, e.getMessage()),
+                        e);
+            }
+        });
     }
 
     static <T> T ask(Function<NodeDialer, T> question) {

@@ -265,10 +265,9 @@ public final class Pgbaton {
         List<String> known = clusters(store);
         if (known.isEmpty()) {
             firstAlertText(store)
-                    .ifPresent(
-                            text -> {
-                                throw new CommandException(text);
-                            });
+                    .ifPresent(text -> {
+                        throw new CommandException(text);
+                    });
             throw new CommandException(
                     "no cluster is declared in etcd ("
                             + String.join(",", etcd)

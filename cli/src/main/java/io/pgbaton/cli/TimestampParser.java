@@ -38,12 +38,11 @@ final class TimestampParser {
 
     private static final List<DateTimeFormatter> FORMS =
             Stream.of("H:mm[:ss]", "h:mm[:ss]")
-                    .flatMap(
-                            clock ->
-                                    Stream.of(
-                                            form("uuuu-MM-dd['T'][ ]", clock, ""),
-                                            form("d MMM uuuu ", clock, ""),
-                                            form("MMM d ", clock, " uuuu")))
+                    .flatMap(clock ->
+                            Stream.of(
+                                    form("uuuu-MM-dd['T'][ ]", clock, ""),
+                                    form("d MMM uuuu ", clock, ""),
+                                    form("MMM d ", clock, " uuuu")))
                     .toList();
 
     private TimestampParser() {}

@@ -40,11 +40,10 @@ public final class TypedConfirmation {
                         ? given
                         : root.external()
                                 .prompt("Type the " + of + "'s name to continue: ")
-                                .orElseThrow(
-                                        () ->
-                                                new CommandException(
-                                                        "there is no terminal to prompt for the %s's name; pass --confirm %s"
-                                                                .formatted(of, name)));
+                                .orElseThrow(() ->
+                                        new CommandException(
+                                                "there is no terminal to prompt for the %s's name; pass --confirm %s"
+                                                        .formatted(of, name)));
         if (!typed.equals(name)) {
             throw new CommandException(
                     "\"%s\" does not match the %s's name, %s; nothing was changed"

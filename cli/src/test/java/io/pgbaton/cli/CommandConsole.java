@@ -101,10 +101,8 @@ public final class CommandConsole implements CommandServices {
         return (topics, since, follow, sink) ->
                 events.stream()
                         .filter(e -> !e.time().isBefore(since))
-                        .filter(
-                                e ->
-                                        topics.contains(
-                                                io.pgbaton.events.EventType.of(e.data()).topic()))
+                        .filter(e ->
+                                topics.contains(io.pgbaton.events.EventType.of(e.data()).topic()))
                         .forEach(sink);
     }
 
@@ -137,11 +135,10 @@ public final class CommandConsole implements CommandServices {
     /** Runs the work with a dialer that refuses every connection. */
     @Override
     public <T> T withDialer(Function<NodeDialer, T> work) {
-        return work.apply(
-                (address, login, timeout) -> {
-                    throw new NodeException(
-                            NodeException.Kind.REFUSED, null, address + ": Connection refused");
-                });
+        return work.apply((address, login, timeout) -> {
+            throw new NodeException(
+                    NodeException.Kind.REFUSED, null, address + ": Connection refused");
+        });
     }
 
     @Override

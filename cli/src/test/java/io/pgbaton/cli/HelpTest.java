@@ -117,10 +117,8 @@ class HelpTest {
         ManPageWriter.main(new String[] {directory.toString(), "1.2.3", "2026-12-26"});
 
         // Then
-        pages().forEach(
-                        page ->
-                                assertThat(directory.resolve(page.hyphenatedName() + ".1"))
-                                        .exists());
+        pages().forEach(page ->
+                assertThat(directory.resolve(page.hyphenatedName() + ".1")).exists());
         assertThat(directory.resolve("pgbaton-site-take.1"))
                 .content()
                 .startsWith(".TH PGBATON\\-SITE\\-TAKE 1 2026-12-26 \"pgbaton 1.2.3\"")

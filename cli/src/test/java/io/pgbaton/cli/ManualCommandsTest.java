@@ -140,18 +140,14 @@ class ManualCommandsTest {
             spec.put("pools", all);
         } else {
             ((Map<?, ?>) part)
-                    .forEach(
-                            (key, value) -> {
-                                if (value instanceof Map<?, ?> keys
-                                        && spec.get(key) instanceof Map<?, ?>) {
-                                    keys.forEach(
-                                            (k, v) ->
-                                                    section(spec, key.toString())
-                                                            .put(k.toString(), v));
-                                } else {
-                                    spec.put(key.toString(), value);
-                                }
-                            });
+                    .forEach((key, value) -> {
+                        if (value instanceof Map<?, ?> keys && spec.get(key) instanceof Map<?, ?>) {
+                            keys.forEach(
+                                    (k, v) -> section(spec, key.toString()).put(k.toString(), v));
+                        } else {
+                            spec.put(key.toString(), value);
+                        }
+                    });
         }
     }
 

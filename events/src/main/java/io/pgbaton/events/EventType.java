@@ -71,9 +71,8 @@ public enum EventType {
         return Arrays.stream(values())
                 .filter(t -> t.record == event.getClass())
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "no event type is defined for " + event.getClass()));
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "no event type is defined for " + event.getClass()));
     }
 }

@@ -93,9 +93,8 @@ class ObservationIntake {
      */
     private boolean mayTriggerFailover() {
         return clusters.decidedClusters().stream()
-                .anyMatch(
-                        cluster ->
-                                feed.view(cluster).filter(view -> !view.recovering()).isPresent());
+                .anyMatch(cluster ->
+                        feed.view(cluster).filter(view -> !view.recovering()).isPresent());
     }
 
     private void fromKafka(Envelope envelope, EventRecord.Signer signer) {
@@ -121,17 +120,14 @@ class ObservationIntake {
      */
     private boolean hasUnresponsiveVantage() {
         return clusters.decidedClusters().stream()
-                .anyMatch(
-                        cluster ->
-                                feed.view(cluster)
-                                        .map(ClusterView::spec)
-                                        .filter(
-                                                spec ->
-                                                        spec.failover().vantages().stream()
-                                                                .anyMatch(
-                                                                        clusters.evidence(cluster)
-                                                                                ::isUnresponsive))
-                                        .isPresent());
+                .anyMatch(cluster ->
+                        feed.view(cluster)
+                                .map(ClusterView::spec)
+                                .filter(spec ->
+                                        spec.failover().vantages().stream()
+                                                .anyMatch(
+                                                        clusters.evidence(cluster)::isUnresponsive))
+                                .isPresent());
     }
 
     /** Returns whether a cluster that uses this vantage needs fresh observations from it. */
@@ -152,10 +148,8 @@ class ObservationIntake {
         return new MonitorClient.Poller(
                 instance,
                 decided.stream()
-                        .filter(
-                                cluster ->
-                                        !clusters.evidence(cluster).isIdle()
-                                                && !waiting.contains(cluster))
+                        .filter(cluster ->
+                                !clusters.evidence(cluster).isIdle() && !waiting.contains(cluster))
                         .toList(),
                 !waiting.isEmpty());
     }

@@ -46,11 +46,10 @@ class Relays {
     }
 
     void start(@Observes StartupEvent event, CoordinatorConfig config, EventPublisher publisher) {
-        publisher.onDelivery(
-                delivered -> {
-                    audit.acknowledge(delivered);
-                    queuedEvents.acknowledge(delivered);
-                });
+        publisher.onDelivery(delivered -> {
+            audit.acknowledge(delivered);
+            queuedEvents.acknowledge(delivered);
+        });
         audit.start();
         if (config.operatorPods()) {
             queuedEvents.start();
@@ -70,11 +69,10 @@ class Relays {
     private boolean relays(String cluster) {
         return feed.loaded()
                 && Optional.ofNullable(clusters.elections().get(cluster))
-                        .or(
-                                () ->
-                                        clusters.elections().entrySet().stream()
-                                                .min(Map.Entry.comparingByKey())
-                                                .map(Map.Entry::getValue))
+                        .or(() ->
+                                clusters.elections().entrySet().stream()
+                                        .min(Map.Entry.comparingByKey())
+                                        .map(Map.Entry::getValue))
                         .map(DeciderElection::isDecider)
                         .orElse(true);
     }

@@ -124,12 +124,11 @@ public class GatewayService {
                         meters, mirrored.view(), statuses::statuses, mirrored::isReachable);
         metrics = measures;
         config.page()
-                .ifPresent(
-                        address ->
-                                meters.gauge(
-                                        "pgbaton.page",
-                                        Tags.of("address", address.replaceFirst("/+$", "")),
-                                        1));
+                .ifPresent(address ->
+                        meters.gauge(
+                                "pgbaton.page",
+                                Tags.of("address", address.replaceFirst("/+$", "")),
+                                1));
         board = statuses;
         lag = history;
         page = feed;

@@ -100,13 +100,12 @@ abstract class ApiFixture {
                     .forEach(external.etcd::delete);
             external.etcd.delete(Key.hold(cluster));
         }
-        await().untilAsserted(
-                        () ->
-                                as(SHARED_TOKEN)
-                                        .get("/api/v1/clusters")
-                                        .then()
-                                        .statusCode(200)
-                                        .body("size()", equalTo(2)));
+        await().untilAsserted(() ->
+                as(SHARED_TOKEN)
+                        .get("/api/v1/clusters")
+                        .then()
+                        .statusCode(200)
+                        .body("size()", equalTo(2)));
     }
 
     Instant now() {

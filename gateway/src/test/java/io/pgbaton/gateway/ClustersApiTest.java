@@ -28,12 +28,11 @@ class ClustersApiTest extends ApiFixture {
     void shouldListAllClustersAndRefuseReadsFromOneWithAnInvalidValue() {
         // Given
         external.etcd.put(INVALID, "not a pool");
-        await().until(
-                        () ->
-                                as(SHARED_TOKEN)
-                                        .get("/api/v1/clusters/orders")
-                                        .asString()
-                                        .contains("status-unknown"));
+        await().until(() ->
+                as(SHARED_TOKEN)
+                        .get("/api/v1/clusters/orders")
+                        .asString()
+                        .contains("status-unknown"));
 
         // When
         var list = as(SHARED_TOKEN).get("/api/v1/clusters");

@@ -33,15 +33,15 @@ class OperationsApiTest extends ApiFixture {
             delimiter = '|',
             textBlock =
                     """
-            switchovers   | {"dryRun": true}           | OPERATOR | 202
-            restarts      | {"node": "pg2"}            | OPERATOR | 202
-            backups       | {"incremental": true}      | OPERATOR | 202
-            drills        | ''                         | OPERATOR | 202
-            holds         | {"reason": "disk swap"}    | OPERATOR | 200
-            releases      | {}                         | OPERATOR | 200
-            cancellations | {"operation": "restart"}   | OPERATOR | 409
-            failovers     | {"dryRun": true}           | ADMIN    | 202
-            """)
+                    switchovers   | {"dryRun": true}           | OPERATOR | 202
+                    restarts      | {"node": "pg2"}            | OPERATOR | 202
+                    backups       | {"incremental": true}      | OPERATOR | 202
+                    drills        | ''                         | OPERATOR | 202
+                    holds         | {"reason": "disk swap"}    | OPERATOR | 200
+                    releases      | {}                         | OPERATOR | 200
+                    cancellations | {"operation": "restart"}   | OPERATOR | 409
+                    failovers     | {"dryRun": true}           | ADMIN    | 202
+                    """)
     void shouldAcceptAnOperationOnlyWithItsRoleForThatCluster(
             String path, String body, AccessRole needed, int status) {
         post("no-such-token", path, body).then().statusCode(401);
@@ -116,25 +116,25 @@ class OperationsApiTest extends ApiFixture {
             delimiter = '|',
             textBlock =
                     """
-            switchovers          | {"dryrun": true}                    | 400 | unknown field "dryrun"
-            switchovers          | {"dryRun": null}                    | 400 | true or false
-            switchovers          | {"dryRun": true, "dryRun": false}   | 400 | Duplicate
-            switchovers          | {"author": "ann"}                   | 400 | unknown field
-            switchovers          | {"at": "tomorrow"}                  | 400 | "at"
-            switchovers          | {"reason": "a\\nb"}                 | 400 | one line
-            switchovers          | {} {"dryRun": true}                 | 400 | one JSON object
-            switchovers          | []                                  | 400 | JSON object
-            switchovers          | {"to":                              | 400 | not valid JSON
-            switchovers?dryRun=1 | {}                                  | 400 | JSON body
-            switchovers          | {"to": "pg9"}                       | 422 | not in the cluster file
-            switchovers          | {"at": "2020-01-01T00:00:00Z"}      | 422 | future
-            switchovers          | {"at": "+99999-01-01T00:00:00Z"}    | 422 | at most
-            switchovers          | {"drainTimeout": "5h"}              | 422 | between 2s and 1h
-            switchovers          | {"epoch": 7}                        | 409 | not 7
-            holds                | {}                                  | 422 | needs a reason
-            failovers            | {"reason": "lost"}                  | 422 | dry run
-            cancellations        | {"operation": "x"}                  | 404 | no operation
-            """)
+                    switchovers          | {"dryrun": true}                    | 400 | unknown field "dryrun"
+                    switchovers          | {"dryRun": null}                    | 400 | true or false
+                    switchovers          | {"dryRun": true, "dryRun": false}   | 400 | Duplicate
+                    switchovers          | {"author": "ann"}                   | 400 | unknown field
+                    switchovers          | {"at": "tomorrow"}                  | 400 | "at"
+                    switchovers          | {"reason": "a\\nb"}                 | 400 | one line
+                    switchovers          | {} {"dryRun": true}                 | 400 | one JSON object
+                    switchovers          | []                                  | 400 | JSON object
+                    switchovers          | {"to":                              | 400 | not valid JSON
+                    switchovers?dryRun=1 | {}                                  | 400 | JSON body
+                    switchovers          | {"to": "pg9"}                       | 422 | not in the cluster file
+                    switchovers          | {"at": "2020-01-01T00:00:00Z"}      | 422 | future
+                    switchovers          | {"at": "+99999-01-01T00:00:00Z"}    | 422 | at most
+                    switchovers          | {"drainTimeout": "5h"}              | 422 | between 2s and 1h
+                    switchovers          | {"epoch": 7}                        | 409 | not 7
+                    holds                | {}                                  | 422 | needs a reason
+                    failovers            | {"reason": "lost"}                  | 422 | dry run
+                    cancellations        | {"operation": "x"}                  | 404 | no operation
+                    """)
     void shouldRejectAnInvalidRequestAndWriteNothing(
             String path, String body, int status, String detail) {
         // Given

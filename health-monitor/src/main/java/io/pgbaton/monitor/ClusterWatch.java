@@ -49,39 +49,35 @@ final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
     }
 
     private void followNodes(Map<String, NodeTarget> wanted) {
-        nodes.forEach(
-                (name, watch) -> {
-                    if (!watch.target().equals(wanted.get(name))) {
-                        nodes.remove(name);
-                        watch.close();
-                    }
-                });
-        wanted.forEach(
-                (name, target) -> {
-                    if (!nodes.containsKey(name)) {
-                        NodeWatch watch = new NodeWatch(cluster, target, ofNodes, this);
-                        nodes.put(name, watch);
-                        watch.start();
-                    }
-                });
+        nodes.forEach((name, watch) -> {
+            if (!watch.target().equals(wanted.get(name))) {
+                nodes.remove(name);
+                watch.close();
+            }
+        });
+        wanted.forEach((name, target) -> {
+            if (!nodes.containsKey(name)) {
+                NodeWatch watch = new NodeWatch(cluster, target, ofNodes, this);
+                nodes.put(name, watch);
+                watch.start();
+            }
+        });
     }
 
     private void followPools(Map<String, PoolTarget> wanted) {
-        pools.forEach(
-                (name, watch) -> {
-                    if (!watch.target().equals(wanted.get(name))) {
-                        pools.remove(name);
-                        watch.close();
-                    }
-                });
-        wanted.forEach(
-                (name, target) -> {
-                    if (!pools.containsKey(name)) {
-                        PoolWatch watch = new PoolWatch(cluster, target, context);
-                        pools.put(name, watch);
-                        watch.start();
-                    }
-                });
+        pools.forEach((name, watch) -> {
+            if (!watch.target().equals(wanted.get(name))) {
+                pools.remove(name);
+                watch.close();
+            }
+        });
+        wanted.forEach((name, target) -> {
+            if (!pools.containsKey(name)) {
+                PoolWatch watch = new PoolWatch(cluster, target, context);
+                pools.put(name, watch);
+                watch.start();
+            }
+        });
     }
 
     private static <T> Map<String, T> byName(List<T> targets, Function<T, String> name) {
@@ -97,12 +93,11 @@ final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
 
     @Override
     public void wakeAllBut(String node) {
-        nodes.forEach(
-                (name, watch) -> {
-                    if (!name.equals(node)) {
-                        watch.wake();
-                    }
-                });
+        nodes.forEach((name, watch) -> {
+            if (!name.equals(node)) {
+                watch.wake();
+            }
+        });
     }
 
     @Override

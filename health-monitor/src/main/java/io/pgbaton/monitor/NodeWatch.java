@@ -268,11 +268,9 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
                     target.silence().multipliedBy(2).plus(target.refusedGap()).plusSeconds(2);
             context.report(reports.observation(result, after, latencyMillis, null), decisive);
             if (after.outcome() == ProbeOutcome.SILENT) {
-                repeater.repeat(
-                        () ->
-                                context.publish(
-                                        reports.observation(result, after, latencyMillis, null),
-                                        decisive));
+                repeater.repeat(() ->
+                        context.publish(
+                                reports.observation(result, after, latencyMillis, null), decisive));
             }
             reports.logChange(after, result);
         }

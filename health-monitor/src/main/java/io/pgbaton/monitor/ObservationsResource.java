@@ -62,12 +62,11 @@ public class ObservationsResource {
             return CompletableFuture.completedFuture(json(monitor.newest(cluster)));
         }
         return monitor.whenChanged(after)
-                .thenApply(
-                        _ ->
-                                json(
-                                        changed && cluster == null
-                                                ? monitor.changedSince(after)
-                                                : monitor.newest(cluster)));
+                .thenApply(_ ->
+                        json(
+                                changed && cluster == null
+                                        ? monitor.changedSince(after)
+                                        : monitor.newest(cluster)));
     }
 
     private static byte[] json(Observations.Newest newest) {

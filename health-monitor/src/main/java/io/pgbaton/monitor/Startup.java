@@ -36,14 +36,13 @@ final class Startup {
     static WatchSettings settings(MonitorConfig config) {
         String vantage =
                 config.vantage()
-                        .orElseThrow(
-                                () ->
-                                        new IllegalArgumentException(
-                                                "pgbaton.vantage is not set. It names the location from"
-                                                        + " which this monitor probes, and must be one of the"
-                                                        + " clusters' failover.vantages. For example, set"
-                                                        + " PGBATON_VANTAGE=a, or pass"
-                                                        + " -Dpgbaton.vantage=a"));
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        "pgbaton.vantage is not set. It names the location from"
+                                                + " which this monitor probes, and must be one of the"
+                                                + " clusters' failover.vantages. For example, set"
+                                                + " PGBATON_VANTAGE=a, or pass"
+                                                + " -Dpgbaton.vantage=a"));
         named("pgbaton.vantage", vantage);
         named("pgbaton.instance", config.instance());
         return new WatchSettings(

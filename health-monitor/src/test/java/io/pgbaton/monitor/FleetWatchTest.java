@@ -70,12 +70,11 @@ class FleetWatchTest {
         assertThat(first.outcomeCount()).isEqualTo(1);
         assertThat(first.outcomeAgeMillis()).isZero();
         assertThat(refusals("pg1"))
-                .anySatisfy(
-                        one -> {
-                            assertThat(one.outcomeCount()).isGreaterThan(1);
-                            assertThat(one.outcomeAgeMillis()).isGreaterThanOrEqualTo(100);
-                            assertThat(one.outcomeSince()).isEqualTo(first.outcomeSince());
-                        });
+                .anySatisfy(one -> {
+                    assertThat(one.outcomeCount()).isGreaterThan(1);
+                    assertThat(one.outcomeAgeMillis()).isGreaterThanOrEqualTo(100);
+                    assertThat(one.outcomeSince()).isEqualTo(first.outcomeSince());
+                });
     }
 
     @Test
@@ -89,11 +88,10 @@ class FleetWatchTest {
         nodes.kill("pg1");
         // Then
         await().untilAsserted(() -> assertThat(refusals("pg1")).hasSizeGreaterThan(1));
-        await().untilAsserted(
-                        () -> {
-                            assertThat(seen("pg2")).hasSizeGreaterThan(1);
-                            assertThat(seen("pg3")).hasSizeGreaterThan(1);
-                        });
+        await().untilAsserted(() -> {
+            assertThat(seen("pg2")).hasSizeGreaterThan(1);
+            assertThat(seen("pg3")).hasSizeGreaterThan(1);
+        });
     }
 
     @Test
@@ -124,10 +122,9 @@ class FleetWatchTest {
         // When
         nodes.breakOff("pg1");
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(observations.notAsked())
-                                        .containsExactly(Map.entry("orders/pg1", "no password")));
+        await().untilAsserted(() ->
+                assertThat(observations.notAsked())
+                        .containsExactly(Map.entry("orders/pg1", "no password")));
         assertThat(observations.newest("a", Instant.EPOCH, false, null).nodes())
                 .extracting(NodeObserved::node)
                 .doesNotContain("pg1");
@@ -152,24 +149,16 @@ class FleetWatchTest {
     void shouldForgetANodeThatLeavesTheSpecAndKeepTheOthersConnections() {
         // Given
         fleet.reconcile(plan(List.of("pg1", "pg2")));
-        await().untilAsserted(
-                        () ->
-                                assertThat(
-                                                observations
-                                                        .newest("a", Instant.EPOCH, false, "orders")
-                                                        .nodes())
-                                        .hasSize(2));
+        await().untilAsserted(() ->
+                assertThat(observations.newest("a", Instant.EPOCH, false, "orders").nodes())
+                        .hasSize(2));
         // When
         fleet.reconcile(plan(List.of("pg1")));
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(
-                                                observations
-                                                        .newest("a", Instant.EPOCH, false, null)
-                                                        .nodes())
-                                        .extracting(NodeObserved::node)
-                                        .containsExactly("pg1"));
+        await().untilAsserted(() ->
+                assertThat(observations.newest("a", Instant.EPOCH, false, null).nodes())
+                        .extracting(NodeObserved::node)
+                        .containsExactly("pg1"));
         assertThat(nodes.dialled).containsOnlyOnce("pg1");
     }
 
@@ -182,12 +171,11 @@ class FleetWatchTest {
         // Then
         await().untilAsserted(() -> assertThat(seen("pg1")).hasSizeGreaterThan(2));
         assertThat(seen("pg1"))
-                .allSatisfy(
-                        one -> {
-                            assertThat(one.outcome()).isEqualTo(ProbeOutcome.SILENT);
-                            assertThat(one.outcomeCount()).isOne();
-                            assertThat(one.missingMillis()).isZero();
-                        });
+                .allSatisfy(one -> {
+                    assertThat(one.outcome()).isEqualTo(ProbeOutcome.SILENT);
+                    assertThat(one.outcomeCount()).isOne();
+                    assertThat(one.missingMillis()).isZero();
+                });
         assertThat(seen("pg1").getLast().at()).isAfter(seen("pg1").getFirst().at());
     }
 
@@ -219,14 +207,13 @@ class FleetWatchTest {
         return new WatchPlan(
                 "orders",
                 names.stream()
-                        .map(
-                                name ->
-                                        new NodeTarget(
-                                                new NodeAddress(name, "127.0.0.1", 5432),
-                                                MONITOR,
-                                                GAP,
-                                                Duration.ofSeconds(3),
-                                                List.of("a")))
+                        .map(name ->
+                                new NodeTarget(
+                                        new NodeAddress(name, "127.0.0.1", 5432),
+                                        MONITOR,
+                                        GAP,
+                                        Duration.ofSeconds(3),
+                                        List.of("a")))
                         .toList(),
                 List.of(),
                 null);

@@ -42,26 +42,20 @@ class MonitorServiceTest {
     @Test
     void shouldReturnTheLatestObservations() {
         Instant before = Instant.now();
-        await().untilAsserted(
-                        () -> {
-                            JsonNode newest = EventCodec.json().readTree(get("observations"));
-                            assertThat(newest.path("vantage").asText()).isEqualTo("a");
-                            assertThat(Instant.parse(newest.path("at").asText()))
-                                    .isBetween(before, Instant.now());
-                            assertThat(newest.path("nodes").findValuesAsText("node"))
-                                    .containsExactly("pg1", "pg2");
-                            assertThat(newest.path("nodes").findValuesAsText("outcome"))
-                                    .containsOnly("ANSWERED");
-                        });
+        await().untilAsserted(() -> {
+            JsonNode newest = EventCodec.json().readTree(get("observations"));
+            assertThat(newest.path("vantage").asText()).isEqualTo("a");
+            assertThat(Instant.parse(newest.path("at").asText())).isBetween(before, Instant.now());
+            assertThat(newest.path("nodes").findValuesAsText("node")).containsExactly("pg1", "pg2");
+            assertThat(newest.path("nodes").findValuesAsText("outcome")).containsOnly("ANSWERED");
+        });
         assertThat(get("observations?cluster=another")).contains("\"nodes\":[]");
     }
 
     @Test
     void shouldPublishWhatItSees() {
-        await().untilAsserted(
-                        () ->
-                                assertThat(external.published)
-                                        .anyMatch(event -> event instanceof NodeObserved));
+        await().untilAsserted(() ->
+                assertThat(external.published).anyMatch(event -> event instanceof NodeObserved));
     }
 
     @Test
@@ -72,21 +66,19 @@ class MonitorServiceTest {
 
     @Test
     void shouldExposeItsMeters() {
-        await().untilAsserted(
-                        () ->
-                                assertThat(get("q/metrics"))
-                                        .contains(
-                                                "pgbaton_probe_seconds_count{cluster=\"orders\"",
-                                                "pgbaton_events_dropped_total 3",
-                                                "pgbaton_etcd_quorum 1"));
+        await().untilAsserted(() ->
+                assertThat(get("q/metrics"))
+                        .contains(
+                                "pgbaton_probe_seconds_count{cluster=\"orders\"",
+                                "pgbaton_events_dropped_total 3",
+                                "pgbaton_etcd_quorum 1"));
     }
 
     @Test
     void shouldRegisterItsAddress() {
-        await().untilAsserted(
-                        () ->
-                                assertThat(external.registered)
-                                        .anyMatch(key -> key.equals("/pgbaton/v1/monitors/a/1")));
+        await().untilAsserted(() ->
+                assertThat(external.registered)
+                        .anyMatch(key -> key.equals("/pgbaton/v1/monitors/a/1")));
     }
 
     private String get(String path) {

@@ -89,11 +89,10 @@ class SilenceDetectionTest {
         assertThat(vantage.seen)
                 .filteredOn(seen -> seen.at().toEpochMilli() > 5000)
                 .isNotEmpty()
-                .allSatisfy(
-                        seen -> {
-                            assertThat(seen.outcome()).isEqualTo(ProbeOutcome.ANSWERED);
-                            assertThat(seen.latencyMillis()).isCloseTo(latency, within(1.0));
-                        });
+                .allSatisfy(seen -> {
+                    assertThat(seen.outcome()).isEqualTo(ProbeOutcome.ANSWERED);
+                    assertThat(seen.latencyMillis()).isCloseTo(latency, within(1.0));
+                });
     }
 
     @Property(tries = 50)
@@ -182,11 +181,10 @@ class SilenceDetectionTest {
         assertThat(vantage.time.overloaded()).isTrue();
         assertThat(vantage.seen)
                 .isNotEmpty()
-                .allSatisfy(
-                        seen -> {
-                            assertThat(seen.outcome()).isEqualTo(ProbeOutcome.ANSWERED);
-                            assertThat(seen.latencyMillis()).isLessThan(TIMEOUT);
-                        });
+                .allSatisfy(seen -> {
+                    assertThat(seen.outcome()).isEqualTo(ProbeOutcome.ANSWERED);
+                    assertThat(seen.latencyMillis()).isLessThan(TIMEOUT);
+                });
     }
 
     @Test

@@ -91,14 +91,13 @@ public final class VirtualTime implements Clock, Background {
 
     @Override
     public void start(Runnable task) {
-        Thread.startVirtualThread(
-                () -> {
-                    try {
-                        task.run();
-                    } finally {
-                        yielded.release();
-                    }
-                });
+        Thread.startVirtualThread(() -> {
+            try {
+                task.run();
+            } finally {
+                yielded.release();
+            }
+        });
         yielded.acquireUninterruptibly();
     }
 

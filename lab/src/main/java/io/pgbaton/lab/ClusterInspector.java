@@ -68,9 +68,9 @@ public final class ClusterInspector {
         return integer(
                         node,
                         """
-                SELECT count(*) FROM pg_stat_replication JOIN pg_replication_slots ON active_pid = pid
-                 WHERE state = 'streaming' AND slot_name = '%s'
-                """
+                        SELECT count(*) FROM pg_stat_replication JOIN pg_replication_slots ON active_pid = pid
+                         WHERE state = 'streaming' AND slot_name = '%s'
+                        """
                                 .formatted(slot),
                         0)
                 == 1;

@@ -141,10 +141,8 @@ public final class Lab implements AutoCloseable {
 
     private Map<String, String> hostsByAddress() {
         Map<String, String> byAddress = new LinkedHashMap<>();
-        hosts().forEach(
-                        host ->
-                                hosts.addresses(host)
-                                        .forEach(address -> byAddress.put(address, host)));
+        hosts().forEach(host ->
+                hosts.addresses(host).forEach(address -> byAddress.put(address, host)));
         return byAddress;
     }
 

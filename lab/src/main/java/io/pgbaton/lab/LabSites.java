@@ -49,9 +49,8 @@ public final class LabSites {
     public void boot(Site site) {
         List<Server> down =
                 servers.all().stream()
-                        .filter(
-                                server ->
-                                        site.has(server.host()) && lab.pid(server.name()).isEmpty())
+                        .filter(server ->
+                                site.has(server.host()) && lab.pid(server.name()).isEmpty())
                         .toList();
         down.stream()
                 .filter(server -> server.isInfrastructure() && !(server instanceof PostgresServer))

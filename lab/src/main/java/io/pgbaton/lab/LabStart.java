@@ -145,16 +145,15 @@ final class LabStart {
             List<Future<?>> futures = new ArrayList<>();
             for (Server server : servers) {
                 futures.add(
-                        threads.submit(
-                                () -> {
-                                    first(server, passwords);
-                                    progress.accept(
-                                            "%-14s ready after %.1f s"
-                                                    .formatted(
-                                                            server.name(),
-                                                            (System.nanoTime() - begin) / 1e9));
-                                    return server;
-                                }));
+                        threads.submit(() -> {
+                            first(server, passwords);
+                            progress.accept(
+                                    "%-14s ready after %.1f s"
+                                            .formatted(
+                                                    server.name(),
+                                                    (System.nanoTime() - begin) / 1e9));
+                            return server;
+                        }));
             }
             try {
                 for (Future<?> future : futures) {

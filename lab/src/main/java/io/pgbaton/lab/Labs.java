@@ -30,12 +30,11 @@ public final class Labs {
     public static void requireNone() {
         sweepOrphans();
         running()
-                .ifPresent(
-                        lab -> {
-                            throw new LabFailure(
-                                    "a lab is already running: " + lab.run().name(),
-                                    "Inspect it with ./pgbaton lab status, or stop it with ./pgbaton lab down");
-                        });
+                .ifPresent(lab -> {
+                    throw new LabFailure(
+                            "a lab is already running: " + lab.run().name(),
+                            "Inspect it with ./pgbaton lab status, or stop it with ./pgbaton lab down");
+                });
     }
 
     /** Shuts down labs whose owning process was killed before it could clean up. */

@@ -212,18 +212,17 @@ class LabIT {
     private static void awaitAnswersOfPg2(String when) {
         await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
-                .until(
-                        () -> {
-                            lab.node("pg1")
-                                    .asSuperuser(
-                                            """
-                                            SELECT pg_logical_emit_message(true, '', '');
-                                            DO $$BEGIN ASSERT (SELECT %s FROM pg_stat_replication
-                                                WHERE application_name = 'pg2'); END$$;
-                                            """
-                                                    .formatted(when));
-                            return true;
-                        });
+                .until(() -> {
+                    lab.node("pg1")
+                            .asSuperuser(
+                                    """
+                                    SELECT pg_logical_emit_message(true, '', '');
+                                    DO $$BEGIN ASSERT (SELECT %s FROM pg_stat_replication
+                                        WHERE application_name = 'pg2'); END$$;
+                                    """
+                                            .formatted(when));
+                    return true;
+                });
     }
 
     @Test
@@ -274,12 +273,9 @@ class LabIT {
 
     private static void awaitStreams(int count) {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(
-                                                new ClusterInspector(lab.nodes())
-                                                        .streamingFrom(lab.node("pg1")))
-                                        .isEqualTo(count));
+                .untilAsserted(() ->
+                        assertThat(new ClusterInspector(lab.nodes()).streamingFrom(lab.node("pg1")))
+                                .isEqualTo(count));
     }
 
     private static String one(String node, String query) throws SQLException {

@@ -27,35 +27,32 @@ class LabPlanTest {
     @Test
     void shouldRefuseMoreNodesThanThereAreAddresses() {
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () ->
-                                new LabPlan(
-                                        5, 17, 0, false, false, false, Set.of(), List.of(), 0,
-                                        false, Map.of()))
+                .isThrownBy(() ->
+                        new LabPlan(
+                                5, 17, 0, false, false, false, Set.of(), List.of(), 0, false,
+                                Map.of()))
                 .withMessageContaining("0 to 4 PostgreSQL nodes");
     }
 
     @Test
     void shouldRefuseColocatedMembersWithoutHosts() {
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () ->
-                                new LabPlan(
-                                        2, 17, 3, true, false, false, Set.of(), List.of(), 0, false,
-                                        Map.of()))
+                .isThrownBy(() ->
+                        new LabPlan(
+                                2, 17, 3, true, false, false, Set.of(), List.of(), 0, false,
+                                Map.of()))
                 .withMessageContaining("colocated");
     }
 
     @Test
     void shouldRejectPgBouncerViaPgpoolWithoutPgpool() {
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () ->
-                                Lab.builder()
-                                        .nodes(3)
-                                        .pgbouncer(true)
-                                        .with(LabPlan.Extra.PGBOUNCER_VIA_PGPOOL)
-                                        .plan())
+                .isThrownBy(() ->
+                        Lab.builder()
+                                .nodes(3)
+                                .pgbouncer(true)
+                                .with(LabPlan.Extra.PGBOUNCER_VIA_PGPOOL)
+                                .plan())
                 .withMessage("PgBouncer via pgpool-II needs both");
     }
 }

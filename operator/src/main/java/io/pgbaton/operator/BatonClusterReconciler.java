@@ -54,13 +54,12 @@ public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner
         Optional<?> versions =
                 plane.changes()
                         .versions(Names.of(resource).cluster())
-                        .map(
-                                watched ->
-                                        List.of(
-                                                watched,
-                                                plane.hosts().version(),
-                                                plane.authority().version(),
-                                                resource.getMetadata().getResourceVersion()));
+                        .map(watched ->
+                                List.of(
+                                        watched,
+                                        plane.hosts().version(),
+                                        plane.authority().version(),
+                                        resource.getMetadata().getResourceVersion()));
         if (cluster.quietPeriod().lasts(versions, now)) {
             return UpdateControl.<BatonCluster>noUpdate().rescheduleAfter(POLL);
         }
@@ -74,15 +73,14 @@ public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner
         }
         cluster.events()
                 .between(resource.getStatus(), status)
-                .forEach(
-                        notice ->
-                                plane.objects()
-                                        .report(
-                                                resource,
-                                                notice.warning(),
-                                                notice.reason(),
-                                                notice.message(),
-                                                now));
+                .forEach(notice ->
+                        plane.objects()
+                                .report(
+                                        resource,
+                                        notice.warning(),
+                                        notice.reason(),
+                                        notice.message(),
+                                        now));
         // The patch has nothing but the status, so the operator never owns a field of the spec.
         BatonCluster patch = new BatonCluster();
         patch.setMetadata(

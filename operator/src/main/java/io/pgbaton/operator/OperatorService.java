@@ -92,11 +92,10 @@ public class OperatorService {
     void stop(@Observes ShutdownEvent event) {
         Optional.ofNullable(thread).ifPresent(Thread::interrupt);
         Optional.ofNullable(plane)
-                .ifPresent(
-                        started -> {
-                            started.changes().close();
-                            started.hosts().close();
-                        });
+                .ifPresent(started -> {
+                    started.changes().close();
+                    started.hosts().close();
+                });
     }
 
     /** Returns the control plane, which exists before the controller starts. */

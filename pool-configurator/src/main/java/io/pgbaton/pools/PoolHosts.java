@@ -140,15 +140,14 @@ final class PoolHosts implements AutoCloseable {
         List<HostEntry> entries = new ArrayList<>(loaded ? List.of() : previous.values());
         if (loaded) {
             HostResolver resolver = HostResolver.shared();
-            wanted.forEach(
-                    (name, peer) ->
-                            HostEntry.next(
-                                            name,
-                                            previous.get(name),
-                                            peer.orElse(null),
-                                            resolver.cachedAddresses(name),
-                                            resolver.resolves(name))
-                                    .ifPresent(entries::add));
+            wanted.forEach((name, peer) ->
+                    HostEntry.next(
+                                    name,
+                                    previous.get(name),
+                                    peer.orElse(null),
+                                    resolver.cachedAddresses(name),
+                                    resolver.resolves(name))
+                            .ifPresent(entries::add));
         }
         if (hosts.write(entries)) {
             LOG.infof(

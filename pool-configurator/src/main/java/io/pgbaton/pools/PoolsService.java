@@ -84,14 +84,13 @@ public class PoolsService {
                         pool -> config.pools().map(own -> own.contains(pool)).orElse(true),
                         identity -> worker(identity, opened, publisher));
         Consumer<ClusterView> listener =
-                ClusterHosts.cachingListener(
-                        view -> {
-                            hosts.accept(view);
-                            pools.accept(view);
-                            if (view.spec() == null) {
-                                MeasuredPool.removeCluster(meters, view.name());
-                            }
-                        });
+                ClusterHosts.cachingListener(view -> {
+                    hosts.accept(view);
+                    pools.accept(view);
+                    if (view.spec() == null) {
+                        MeasuredPool.removeCluster(meters, view.name());
+                    }
+                });
         ClusterFeed views =
                 config.onlyCluster()
                         .map(cluster -> ClusterFeed.ofCluster(opened, cluster, listener))

@@ -169,10 +169,9 @@ final class ArchiveWatch implements Runnable {
             return;
         }
         if (side.prepare(spec, primary, true)) {
-            side.tryStep(
-                    () ->
-                            InactiveSideArchiving.permitArchiving(
-                                    context.dialer(), spec, primary, BackupContext.TIMEOUT));
+            side.tryStep(() ->
+                    InactiveSideArchiving.permitArchiving(
+                            context.dialer(), spec, primary, BackupContext.TIMEOUT));
         }
         side.recordArchiverState(primary, state.get());
     }

@@ -195,11 +195,10 @@ final class WalGapMonitor implements Runnable {
                 verifier.batch(
                         sent.segmentNames(), Repository.startOfRecovery(backups, sent.history()));
         ArchiveListing archive = new ArchiveListing();
-        tool.listArchive(
-                file -> {
-                    archive.add(file);
-                    unread.offer(file);
-                });
+        tool.listArchive(file -> {
+            archive.add(file);
+            unread.offer(file);
+        });
         Duration listing = Duration.between(began, context.clock().instant());
         // Reading a full batch is a pause between two listings, too.
         pause =
@@ -218,15 +217,10 @@ final class WalGapMonitor implements Runnable {
         return repository
                 .firstMissingSegment()
                 .map(segment -> "WAL segment " + segment + " is missing from " + place)
-                .or(
-                        () ->
-                                unread.firstDamaged(tool)
-                                        .map(
-                                                segment ->
-                                                        "WAL segment "
-                                                                + segment
-                                                                + " is damaged in "
-                                                                + place))
+                .or(() ->
+                        unread.firstDamaged(tool)
+                                .map(segment ->
+                                        "WAL segment " + segment + " is damaged in " + place))
                 .or(() -> newTablespace(tool, repository, sent))
                 .map(what -> what + ": recovery past that point is impossible")
                 .orElse(null);
@@ -248,11 +242,8 @@ final class WalGapMonitor implements Runnable {
         return sent.tablespaces().entrySet().stream()
                 .filter(space -> !there.contains(space.getKey()))
                 .findFirst()
-                .map(
-                        space ->
-                                "tablespace "
-                                        + space.getValue()
-                                        + " was created after the newest backup");
+                .map(space ->
+                        "tablespace " + space.getValue() + " was created after the newest backup");
     }
 
     /** Returns whether the latest backup run succeeded. */

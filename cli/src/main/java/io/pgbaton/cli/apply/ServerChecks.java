@@ -32,14 +32,10 @@ record ServerChecks(Pgbaton root, Admitted admitted) {
         }
         ServerReport report =
                 admitted.serversToCheck(trust, now)
-                        .map(
-                                changed ->
-                                        root.external()
-                                                .withClusterDialer(
-                                                        dialer ->
-                                                                changed.check(
-                                                                        dialer,
-                                                                        root.external()::sleep)))
+                        .map(changed ->
+                                root.external()
+                                        .withClusterDialer(dialer ->
+                                                changed.check(dialer, root.external()::sleep)))
                         .orElse(ServerReport.NONE);
         if (!report.objections().isEmpty()) {
             throw new CommandException(
@@ -72,10 +68,9 @@ record ServerChecks(Pgbaton root, Admitted admitted) {
                                 () -> root.external().clock().instant(),
                                 root.external()::sleep)
                         .await(spec, wait)
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "the file is stored, but no coordinator has applied spec.parameters yet; to follow that, run: pgbaton status"));
+                        .orElseThrow(() ->
+                                new CommandException(
+                                        "the file is stored, but no coordinator has applied spec.parameters yet; to follow that, run: pgbaton status"));
         if (!report.driftLines().isEmpty()) {
             throw new CommandException(
                     new Refused(

@@ -19,12 +19,11 @@ public final class ArchiveReport {
     public static void printWarnings(Pgbaton root, Optional<ClusterSpec> before, ClusterSpec spec) {
         if (spec.backup() == null) {
             before.filter(old -> old.backup() != null)
-                    .ifPresent(
-                            old ->
-                                    root.err()
-                                            .println(
-                                                    "pgbaton: the file no longer configures backups; change archive_command on each node,"
-                                                            + " or WAL will accumulate on the next primary (docs/operate/backups.md)"));
+                    .ifPresent(old ->
+                            root.err()
+                                    .println(
+                                            "pgbaton: the file no longer configures backups; change archive_command on each node,"
+                                                    + " or WAL will accumulate on the next primary (docs/operate/backups.md)"));
             return;
         }
         List<String> needs = NodeQueries.missingPrerequisites(spec);

@@ -100,17 +100,16 @@ final class BackupListCommand extends ClusterCommand {
                         ">SIZE",
                         ">STORED",
                         "PAGES");
-        backups.forEach(
-                backup ->
-                        table.row(
-                                backup.label(),
-                                backup.full() ? "full" : "incremental",
-                                Objects.requireNonNullElse(backup.base(), ""),
-                                Times.since(backup.ended(), now()),
-                                Integer.toString(backup.timeline()),
-                                (backup.size() >> 20) + " MB",
-                                (backup.stored() >> 20) + " MB",
-                                pages(backup, chains)));
+        backups.forEach(backup ->
+                table.row(
+                        backup.label(),
+                        backup.full() ? "full" : "incremental",
+                        Objects.requireNonNullElse(backup.base(), ""),
+                        Times.since(backup.ended(), now()),
+                        Integer.toString(backup.timeline()),
+                        (backup.size() >> 20) + " MB",
+                        (backup.stored() >> 20) + " MB",
+                        pages(backup, chains)));
         top().out().println(backups.isEmpty() ? "no backups yet; run: pgbaton backup now" : table);
     }
 

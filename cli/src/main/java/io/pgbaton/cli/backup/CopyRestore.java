@@ -88,7 +88,8 @@ record CopyRestore(Pgbaton root, Path folder, RecoveryTarget target) {
         last transaction: %s
         to start the copy and connect to it:
           %s
-          psql -h %s -U %s postgres"""
+          psql -h %s -U %s postgres\
+        """
                 .formatted(
                         cluster,
                         copy.data(),

@@ -57,11 +57,8 @@ record InPlaceRestore(Pgbaton root, Store store, String cluster, TypedConfirmati
                                     NodeQueries.archiver(
                                             spec,
                                             topology.map(Topology::primary)
-                                                    .filter(
-                                                            node ->
-                                                                    !parameters
-                                                                            .gone()
-                                                                            .contains(node))))
+                                                    .filter(node ->
+                                                            !parameters.gone().contains(node))))
                             .planInPlace();
             planned =
                     planned.withPlan(
@@ -140,7 +137,8 @@ record InPlaceRestore(Pgbaton root, Store store, String cluster, TypedConfirmati
           %s: %s
           clients cannot write until all of these nodes are restored
           data loss: all commits after the recovery target
-          %s"""
+          %s\
+        """
                 .formatted(
                         cluster,
                         until == null

@@ -31,7 +31,8 @@ record RestoreChoices(Pgbaton root, Store store, String cluster) {
             """
             restore a separate copy:    pgbaton restore --to DIRECTORY --time TIME
             restore the cluster itself: pgbaton restore --in-place --time TIME
-            --latest instead of --time: recover to the end of the WAL archive""";
+            --latest instead of --time: recover to the end of the WAL archive\
+            """;
 
     /** Prints the backups that can be restored, and returns the exit status. */
     int show(Instant now) {
@@ -55,20 +56,18 @@ record RestoreChoices(Pgbaton root, Store store, String cluster) {
                         why -> root.out().println("except for a gap in the WAL archive: " + why));
         DeclaredBackup.beforeLastUpgrade(store, cluster)
                 .flatMap(left -> oldest(BackupTool.of(left.backup()).list()))
-                .ifPresent(
-                        since ->
-                                root.out()
-                                        .println(
-                                                "with --to, you can also restore the version before the major upgrade, to any time since "
-                                                        + Times.since(since, now)));
+                .ifPresent(since ->
+                        root.out()
+                                .println(
+                                        "with --to, you can also restore the version before the major upgrade, to any time since "
+                                                + Times.since(since, now)));
         Table table = new Table("FROM", "BACKUP", ">SIZE", ">ESTIMATED TIME");
-        backups.forEach(
-                backup ->
-                        table.row(
-                                Times.seconds(backup.ended()),
-                                backup.label() + (chains.isIntact(backup) ? "" : ", DAMAGED"),
-                                (backup.size() >> 20) + " MB",
-                                estimateRestoreTime(backup, backups)));
+        backups.forEach(backup ->
+                table.row(
+                        Times.seconds(backup.ended()),
+                        backup.label() + (chains.isIntact(backup) ? "" : ", DAMAGED"),
+                        (backup.size() >> 20) + " MB",
+                        estimateRestoreTime(backup, backups)));
         root.out().println("\n" + table + "\n\n" + USAGE_HINT);
         return 0;
     }

@@ -53,16 +53,11 @@ final class RemoveCommand implements Callable<Integer> {
         CommandServices external = root.external();
         try (Store store = root.store()) {
             String cluster = cluster(store);
-            return external.withClusterDialer(
-                    dialer ->
-                            run(
-                                    cluster,
-                                    new ClusterRemoval(
-                                            store,
-                                            cluster,
-                                            dialer,
-                                            external.clock(),
-                                            external::sleep)));
+            return external.withClusterDialer(dialer ->
+                    run(
+                            cluster,
+                            new ClusterRemoval(
+                                    store, cluster, dialer, external.clock(), external::sleep)));
         } catch (RemovalFailed e) {
             throw new CommandException(String.valueOf(e.getMessage()), e);
         } catch (UnusablePasswordFile e) {

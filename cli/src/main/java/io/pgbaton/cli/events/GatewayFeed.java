@@ -47,10 +47,9 @@ record GatewayFeed(
             }
             page.events().stream()
                     .flatMap(event -> CloudEventLine.parse(event).stream())
-                    .filter(
-                            event ->
-                                    topics.contains(EventType.of(event.data()).topic())
-                                            && printed.add(event.id()))
+                    .filter(event ->
+                            topics.contains(EventType.of(event.data()).topic())
+                                    && printed.add(event.id()))
                     .forEach(sink);
             if (!follow) {
                 return;

@@ -49,13 +49,12 @@ final class FailoverOutput {
         steps.printChecks(report.checks());
         Table table = new Table("NODE", "ROLE", "LAST SEEN", ">END OF WAL");
         report.nodes()
-                .forEach(
-                        line ->
-                                table.row(
-                                        line.node(),
-                                        line.role(),
-                                        line.seen(),
-                                        line.end() == null ? "-" : line.end().toString()));
+                .forEach(line ->
+                        table.row(
+                                line.node(),
+                                line.role(),
+                                line.seen(),
+                                line.end() == null ? "-" : line.end().toString()));
         root.out().println("\n" + table + "\n");
         root.out().println(losses(report));
         root.out().flush();
@@ -85,12 +84,11 @@ final class FailoverOutput {
         refusal.filter(r -> r.epoch().equals(running.epoch()))
                 .map(r -> r.veto() + ": " + r.reason())
                 .filter(why -> !why.equals(waitsFor) && !root.json())
-                .ifPresent(
-                        why -> {
-                            waitsFor = why;
-                            root.out().println("  waiting: " + why);
-                            root.out().flush();
-                        });
+                .ifPresent(why -> {
+                    waitsFor = why;
+                    root.out().println("  waiting: " + why);
+                    root.out().flush();
+                });
     }
 
     /** Prints the result and returns the exit status. */

@@ -21,9 +21,8 @@ final class CompletionScript {
     static String bash(CommandLine top) {
         return ENUM_VALUES
                 .matcher(AutoComplete.bash(top.getCommandName(), top))
-                .replaceAll(
-                        values ->
-                                Matcher.quoteReplacement(values.group().toLowerCase(Locale.ROOT)));
+                .replaceAll(values ->
+                        Matcher.quoteReplacement(values.group().toLowerCase(Locale.ROOT)));
     }
 
     /**

@@ -73,14 +73,13 @@ public final class HistoryCommand extends ClusterCommand {
                 epochs.stream()
                         .filter(e -> e.epoch().number() == wanted)
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "cluster "
-                                                        + cluster
-                                                        + " has no epoch "
-                                                        + wanted
-                                                        + "; to list the epochs, run: pgbaton history"));
+                        .orElseThrow(() ->
+                                new CommandException(
+                                        "cluster "
+                                                + cluster
+                                                + " has no epoch "
+                                                + wanted
+                                                + "; to list the epochs, run: pgbaton history"));
         if (top().json()) {
             top().printJson(record);
         } else {

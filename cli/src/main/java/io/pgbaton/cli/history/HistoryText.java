@@ -35,14 +35,13 @@ final class HistoryText {
 
     static String overrides(List<IdentityOverride> overrides) {
         Table table = new Table("NODE", "ADDRESS", "AT", "BY", "REASON");
-        overrides.forEach(
-                one ->
-                        table.row(
-                                one.node(),
-                                one.address(),
-                                Times.seconds(one.at()),
-                                one.author(),
-                                one.reason()));
+        overrides.forEach(one ->
+                table.row(
+                        one.node(),
+                        one.address(),
+                        Times.seconds(one.at()),
+                        one.author(),
+                        one.reason()));
         return "Servers that were trusted without proof (apply --trust):\n" + table;
     }
 

@@ -23,13 +23,12 @@ public final class RecordedEpochs {
             epochs.put(record.epoch().number(), record);
         }
         store.get(Key.recovery(cluster))
-                .ifPresent(
-                        current -> {
-                            Journal journal = current.value();
-                            epochs.compute(
-                                    journal.epoch().number(),
-                                    (number, record) -> withJournal(record, journal));
-                        });
+                .ifPresent(current -> {
+                    Journal journal = current.value();
+                    epochs.compute(
+                            journal.epoch().number(),
+                            (number, record) -> withJournal(record, journal));
+                });
         return List.copyOf(epochs.values());
     }
 

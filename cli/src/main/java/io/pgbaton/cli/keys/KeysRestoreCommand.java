@@ -85,14 +85,13 @@ final class KeysRestoreCommand implements Callable<Integer> {
             return 0;
         }
         root.out().println(keys.values().size() + " keys restored, as saved at " + keys.saved());
-        clusters.forEach(
-                cluster ->
-                        root.out()
-                                .println(
-                                        "failover is disabled for "
-                                                + cluster
-                                                + " until you run: pgbaton apply -f FILE --recover "
-                                                + cluster));
+        clusters.forEach(cluster ->
+                root.out()
+                        .println(
+                                "failover is disabled for "
+                                        + cluster
+                                        + " until you run: pgbaton apply -f FILE --recover "
+                                        + cluster));
         return 0;
     }
 
@@ -145,9 +144,8 @@ final class KeysRestoreCommand implements Callable<Integer> {
             }
         }
         keys.values()
-                .forEach(
-                        (path, value) ->
-                                changes.add(change(new Key<>(path, JsonNode.class), value, there)));
+                .forEach((path, value) ->
+                        changes.add(change(new Key<>(path, JsonNode.class), value, there)));
         return changes;
     }
 
@@ -168,9 +166,8 @@ final class KeysRestoreCommand implements Callable<Integer> {
                         new AuditLog(store, AuditLog.GLOBAL).changesToAdd(restore, requester));
         Map<String, JsonNode> missing = new TreeMap<>(keys.audit());
         SavedKeys.auditKeys(store).forEach(entry -> missing.remove(entry.path()));
-        missing.forEach(
-                (path, value) ->
-                        changes.add(Change.create(new Key<>(path, JsonNode.class), value)));
+        missing.forEach((path, value) ->
+                changes.add(Change.create(new Key<>(path, JsonNode.class), value)));
         return changes;
     }
 

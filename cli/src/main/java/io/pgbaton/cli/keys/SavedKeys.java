@@ -45,14 +45,13 @@ record SavedKeys(
                 .forEach(entry -> values.put(entry.path(), tree(entry.json())));
         SortedMap<String, JsonNode> audit = new TreeMap<>();
         auditKeys(store)
-                .forEach(
-                        entry ->
-                                audit.put(
-                                        entry.path(),
-                                        Json.readOr(
-                                                entry.json(),
-                                                JsonNode.class,
-                                                Json.mapper().createObjectNode())));
+                .forEach(entry ->
+                        audit.put(
+                                entry.path(),
+                                Json.readOr(
+                                        entry.json(),
+                                        JsonNode.class,
+                                        Json.mapper().createObjectNode())));
         return new SavedKeys(now, values, audit);
     }
 
@@ -86,13 +85,10 @@ record SavedKeys(
                         audit.keySet().stream()
                                 .filter(path -> AUDIT.stream().noneMatch(path::startsWith)))
                 .findFirst()
-                .ifPresent(
-                        path -> {
-                            throw new CommandException(
-                                    file
-                                            + " contains a key that pgbaton keys save never writes: "
-                                            + path);
-                        });
+                .ifPresent(path -> {
+                    throw new CommandException(
+                            file + " contains a key that pgbaton keys save never writes: " + path);
+                });
         try {
             return new SavedKeys(Instant.parse(root.path("saved").asText()), values, audit);
         } catch (DateTimeException e) {

@@ -56,12 +56,11 @@ abstract class DirectionCommand extends ClusterCommand {
         ClusterSpec active =
                 snapshot.declaredFile()
                         .read()
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "etcd has no cluster file for "
-                                                        + cluster
-                                                        + "; run pgbaton apply"));
+                        .orElseThrow(() ->
+                                new CommandException(
+                                        "etcd has no cluster file for "
+                                                + cluster
+                                                + "; run pgbaton apply"));
         Migration migration = snapshot.value(Migration.key(cluster));
         if (migration == null && active.engine() == ClusterSpec.Engine.STREAMING) {
             throw new CommandException(

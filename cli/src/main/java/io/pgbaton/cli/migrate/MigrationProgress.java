@@ -64,10 +64,9 @@ final class MigrationProgress {
             Versioned<MigrationRequest> stored =
                     store.get(key)
                             .filter(found -> found.value().id().equals(request.id()))
-                            .orElseThrow(
-                                    () ->
-                                            new CommandException(
-                                                    "another migration request has replaced this one; see pgbaton audit"));
+                            .orElseThrow(() ->
+                                    new CommandException(
+                                            "another migration request has replaced this one; see pgbaton audit"));
             MigrationRequest.Report answer = stored.value().report();
             if (answer != null) {
                 return answer;
@@ -91,10 +90,9 @@ final class MigrationProgress {
         while (true) {
             Migration migration =
                     current()
-                            .orElseThrow(
-                                    () ->
-                                            new CommandException(
-                                                    "etcd no longer has the migration; see pgbaton status"));
+                            .orElseThrow(() ->
+                                    new CommandException(
+                                            "etcd no longer has the migration; see pgbaton status"));
             if (migration.target() != target) {
                 throw new CommandException(
                         "the migration was reversed by %s; to follow that, run: %s"

@@ -85,11 +85,8 @@ final class TestCommand implements Callable<Integer> {
                                 Sample.TIMEOUT,
                                 () ->
                                         store.get(key)
-                                                .filter(
-                                                        sample ->
-                                                                sample.value()
-                                                                        .id()
-                                                                        .equals(asked.id()))
+                                                .filter(sample ->
+                                                        sample.value().id().equals(asked.id()))
                                                 .orElseThrow(this::anotherTest),
                                 sample -> sample.value().answered() != null);
         if (last.value().answered() == null) {

@@ -92,9 +92,8 @@ final class BundleCollector {
         clusters.clear();
         new StatusReader(this::observe, now)
                 .readWithoutEtcd(root.monitors(), root.namedCluster())
-                .forEach(
-                        status ->
-                                clusters.add(new SupportBundle.Cluster(status, null, null, null)));
+                .forEach(status ->
+                        clusters.add(new SupportBundle.Cluster(status, null, null, null)));
         if (clusters.isEmpty()) {
             missing.add(
                     "the status is missing; list running health-monitors in --monitors host:port");

@@ -41,12 +41,11 @@ final class Redaction {
     private static JsonNode redact(String field, JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.properties()
-                    .forEach(
-                            entry ->
-                                    entry.setValue(
-                                            isSecret(field, object, entry.getKey())
-                                                    ? HIDDEN
-                                                    : redact(entry.getKey(), entry.getValue())));
+                    .forEach(entry ->
+                            entry.setValue(
+                                    isSecret(field, object, entry.getKey())
+                                            ? HIDDEN
+                                            : redact(entry.getKey(), entry.getValue())));
         } else if (node instanceof ArrayNode array) {
             for (int i = 0; i < array.size(); i++) {
                 array.set(i, field.equals("command") && i > 0 ? HIDDEN : redact("", array.get(i)));

@@ -42,12 +42,11 @@ final class AckCommand extends ClusterCommand {
                                     + sites.here()
                                     + " has a saved data directory to acknowledge");
         } else {
-            seen.forEach(
-                    rejoin ->
-                            top().out()
-                                    .println(
-                                            "%s: %s is kept until you delete it"
-                                                    .formatted(rejoin.node(), rejoin.kept())));
+            seen.forEach(rejoin ->
+                    top().out()
+                            .println(
+                                    "%s: %s is kept until you delete it"
+                                            .formatted(rejoin.node(), rejoin.kept())));
         }
         return 0;
     }

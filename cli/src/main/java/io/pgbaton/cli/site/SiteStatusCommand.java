@@ -40,11 +40,10 @@ final class SiteStatusCommand extends ClusterCommand {
         SiteReport report =
                 store.get(Key.siteReport(cluster))
                         .map(Versioned::value)
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "no failover-coordinator of site %s has reported the sites' status yet; see pgbaton status"
-                                                        .formatted(sites.here())));
+                        .orElseThrow(() ->
+                                new CommandException(
+                                        "no failover-coordinator of site %s has reported the sites' status yet; see pgbaton status"
+                                                .formatted(sites.here())));
         if (top().json()) {
             top().printJson(report);
         } else {

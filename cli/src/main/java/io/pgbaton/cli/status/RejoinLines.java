@@ -28,11 +28,10 @@ final class RejoinLines {
                                     lost == null ? "" : ": lost " + lost));
         }
         status.toReclone()
-                .forEach(
-                        (node, epoch) ->
-                                lines.add(
-                                        "reclone   %s: has or may have diverged from the primary's timeline in epoch %s"
-                                                .formatted(node, epoch)));
+                .forEach((node, epoch) ->
+                        lines.add(
+                                "reclone   %s: has or may have diverged from the primary's timeline in epoch %s"
+                                        .formatted(node, epoch)));
         return lines;
     }
 }

@@ -181,14 +181,13 @@ final class StatusText {
         // Skip the alert for the refusal, which is already shown above in more detail.
         status.alerts().stream()
                 .filter(alert -> refusal == null || !refusal.veto().equals(alert.alert()))
-                .map(
-                        alert ->
-                                "ALERT     %s, since %s: %s (docs/%s)"
-                                        .formatted(
-                                                alert.alert(),
-                                                Times.since(alert.since(), status.at()),
-                                                alert.text(),
-                                                AlertKind.Page.locate(alert.runbook())))
+                .map(alert ->
+                        "ALERT     %s, since %s: %s (docs/%s)"
+                                .formatted(
+                                        alert.alert(),
+                                        Times.since(alert.since(), status.at()),
+                                        alert.text(),
+                                        AlertKind.Page.locate(alert.runbook())))
                 .forEach(lines::add);
         lines.addAll(RejoinLines.of(status));
         return lines;
@@ -240,11 +239,8 @@ final class StatusText {
 
     private static String describeRestartStep(RestartRequest restart) {
         return restart.current()
-                        .map(
-                                stop ->
-                                        stop.node()
-                                                + " "
-                                                + stop.step().name().toLowerCase(Locale.ROOT))
+                        .map(stop ->
+                                stop.node() + " " + stop.step().name().toLowerCase(Locale.ROOT))
                         .orElse("not started")
                 + "; to cancel: pgbaton restart --cancel";
     }
@@ -338,13 +334,10 @@ final class StatusText {
 
     private static String vantages(ClusterStatus status) {
         return status.vantages().stream()
-                .map(
-                        v ->
-                                v.vantage()
-                                        + ": "
-                                        + (v.alive().isEmpty()
-                                                ? "NONE"
-                                                : String.join(" ", v.alive())))
+                .map(v ->
+                        v.vantage()
+                                + ": "
+                                + (v.alive().isEmpty() ? "NONE" : String.join(" ", v.alive())))
                 .collect(Collectors.joining("; "));
     }
 

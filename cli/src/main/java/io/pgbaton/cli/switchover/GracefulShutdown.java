@@ -24,15 +24,14 @@ final class GracefulShutdown {
     static int runWithCleanup(IntSupplier work, Runnable interrupt) {
         Thread worker = Thread.currentThread();
         Thread hook =
-                new Thread(
-                        () -> {
-                            interrupt.run();
-                            try {
-                                worker.join(TIMEOUT);
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                        });
+                new Thread(() -> {
+                    interrupt.run();
+                    try {
+                        worker.join(TIMEOUT);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             return work.getAsInt();

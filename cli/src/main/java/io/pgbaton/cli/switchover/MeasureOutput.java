@@ -105,10 +105,9 @@ final class MeasureOutput implements Measurement.Listener {
     private static void errors(ClientFigures seen, boolean login, List<String> lines) {
         seen.errors().stream()
                 .filter(reported -> reported.login() == login)
-                .forEach(
-                        reported ->
-                                lines.add(
-                                        "           %s x %s"
-                                                .formatted(reported.count(), reported.message())));
+                .forEach(reported ->
+                        lines.add(
+                                "           %s x %s"
+                                        .formatted(reported.count(), reported.message())));
     }
 }

@@ -102,11 +102,10 @@ final class AddTokenCommand implements Callable<Integer> {
             String secret =
                     new ApiTokens(store)
                             .add(token, author.requester(reason.text()))
-                            .orElseThrow(
-                                    () ->
-                                            new CommandException(
-                                                    "a token named %s already exists; choose another name, or run: pgbaton tokens revoke %s"
-                                                            .formatted(name, name)));
+                            .orElseThrow(() ->
+                                    new CommandException(
+                                            "a token named %s already exists; choose another name, or run: pgbaton tokens revoke %s"
+                                                    .formatted(name, name)));
             if (root.json()) {
                 root.printJson(Map.of("name", name, "token", secret));
             } else {
@@ -114,13 +113,12 @@ final class AddTokenCommand implements Callable<Integer> {
             }
             named.stream()
                     .filter(cluster -> DeclaredFile.of(store, cluster).current().isEmpty())
-                    .forEach(
-                            cluster ->
-                                    root.err()
-                                            .println(
-                                                    "pgbaton: warning: cluster "
-                                                            + cluster
-                                                            + " is not declared in etcd"));
+                    .forEach(cluster ->
+                            root.err()
+                                    .println(
+                                            "pgbaton: warning: cluster "
+                                                    + cluster
+                                                    + " is not declared in etcd"));
         }
         return 0;
     }
@@ -132,13 +130,12 @@ final class AddTokenCommand implements Callable<Integer> {
         Stream.concat(Stream.of(name), named.stream())
                 .filter(word -> !NAME.matcher(word).matches())
                 .findFirst()
-                .ifPresent(
-                        word -> {
-                            throw new UsageException(
-                                    "\""
-                                            + word
-                                            + "\" is not a valid name; use up to 63 lower-case letters, digits and hyphens");
-                        });
+                .ifPresent(word -> {
+                    throw new UsageException(
+                            "\""
+                                    + word
+                                    + "\" is not a valid name; use up to 63 lower-case letters, digits and hyphens");
+                });
         if (lifetime != null && lifetime.isZero()) {
             throw new UsageException(
                     "--for must be more than 0s; omit it for a token that does not expire");

@@ -63,15 +63,14 @@ public final class TokensCommand implements Callable<Integer> {
                 return 0;
             }
             Table table = new Table("NAME", "ROLE", "CLUSTERS", "CREATED", "BY", "EXPIRES");
-            tokens.forEach(
-                    token ->
-                            table.row(
-                                    token.name(),
-                                    token.role().toString(),
-                                    String.join(",", token.clusters()),
-                                    Times.seconds(token.created()),
-                                    token.author(),
-                                    expiry(token)));
+            tokens.forEach(token ->
+                    table.row(
+                            token.name(),
+                            token.role().toString(),
+                            String.join(",", token.clusters()),
+                            Times.seconds(token.created()),
+                            token.author(),
+                            expiry(token)));
             root.out()
                     .println(
                             tokens.isEmpty()

@@ -35,24 +35,20 @@ record ActiveSide(ClusterSpec spec, String yaml, String primary, UpgradeSurvey s
         DeclaredFile declared = DeclaredFile.of(store, cluster);
         ClusterSpec spec =
                 declared.read()
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "cluster "
-                                                        + cluster
-                                                        + " has no cluster file in etcd"));
+                        .orElseThrow(() ->
+                                new CommandException(
+                                        "cluster " + cluster + " has no cluster file in etcd"));
         RunByPatroni.refuseIfPatroni(spec, ALTERNATIVE);
         SiteRequests.refuseIfTwoSites(spec, "a major upgrade");
         String primary =
                 store.get(Key.topology(cluster))
                         .map(Versioned::value)
                         .map(Topology::primary)
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "cluster "
-                                                        + cluster
-                                                        + " is not adopted yet; see: pgbaton status"));
+                        .orElseThrow(() ->
+                                new CommandException(
+                                        "cluster "
+                                                + cluster
+                                                + " is not adopted yet; see: pgbaton status"));
         UpgradeSurvey survey = NodeQueries.runUpgradePrechecks(spec, primary);
         if (to <= survey.major()) {
             throw new CommandException(

@@ -52,10 +52,8 @@ final class FileCommand extends ClusterCommand {
     private static String inForce(Store store, String cluster) {
         return DeclaredFile.of(store, cluster)
                 .current()
-                .orElseThrow(
-                        () ->
-                                new CommandException(
-                                        "cluster " + cluster + " has no cluster file in etcd"))
+                .orElseThrow(() ->
+                        new CommandException("cluster " + cluster + " has no cluster file in etcd"))
                 .yaml();
     }
 }

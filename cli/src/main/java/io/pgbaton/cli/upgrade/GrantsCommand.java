@@ -31,20 +31,15 @@ final class GrantsCommand extends ClusterCommand {
         ClusterSpec spec =
                 DeclaredFile.of(store, cluster)
                         .read()
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "cluster "
-                                                        + cluster
-                                                        + " has no cluster file in etcd"));
+                        .orElseThrow(() ->
+                                new CommandException(
+                                        "cluster " + cluster + " has no cluster file in etcd"));
         String primary =
                 store.get(Key.topology(cluster))
                         .map(Versioned::value)
                         .map(Topology::primary)
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "cluster " + cluster + " is not adopted yet"));
+                        .orElseThrow(() ->
+                                new CommandException("cluster " + cluster + " is not adopted yet"));
         top().out().print(NodeQueries.upgradeGrants(spec, primary));
         return 0;
     }

@@ -353,10 +353,9 @@ class ApplyCommandTest {
     void shouldReportWhichPasswordFileADryRunNeeds() throws IOException {
         // Given
         console.adoption =
-                new NodeSurvey(
-                        (address, login, timeout) -> {
-                            throw new AssertionError("asked " + address);
-                        });
+                new NodeSurvey((address, login, timeout) -> {
+                    throw new AssertionError("asked " + address);
+                });
         Path password = directory.resolve("control");
         String yaml = Samples.YAML.replace("/run/secrets/control", password.toString());
 

@@ -185,13 +185,11 @@ class FailoverCommandTest {
         // Given
         console.whileWaiting =
                 () ->
-                        answer(
-                                request ->
-                                        request.dryRun()
-                                                ? request.endedWithoutChange(
-                                                        State.CHECKED, null, FOUND)
-                                                : request.endedWithoutChange(
-                                                        State.REFUSED, "it changed", HEALTHY));
+                        answer(request ->
+                                request.dryRun()
+                                        ? request.endedWithoutChange(State.CHECKED, null, FOUND)
+                                        : request.endedWithoutChange(
+                                                State.REFUSED, "it changed", HEALTHY));
 
         // When
         int exit = run("--confirm", "orders");
@@ -224,16 +222,14 @@ class FailoverCommandTest {
     private void decides(FailoverReport found) {
         console.whileWaiting =
                 () ->
-                        answer(
-                                request -> {
-                                    if (request.dryRun()) {
-                                        return request.endedWithoutChange(
-                                                State.CHECKED, null, found);
-                                    }
-                                    return request.waiting()
-                                            ? request.running(new Epoch(4), found)
-                                            : request.ended(sealed());
-                                });
+                        answer(request -> {
+                            if (request.dryRun()) {
+                                return request.endedWithoutChange(State.CHECKED, null, found);
+                            }
+                            return request.waiting()
+                                    ? request.running(new Epoch(4), found)
+                                    : request.ended(sealed());
+                        });
     }
 
     private void answer(UnaryOperator<ForcedFailoverRequest> decision) {

@@ -26,15 +26,15 @@ class MigrateCommandTest {
 
     private static final String PATRONI =
             """
-    apiVersion: pgbaton.io/v1
-    kind: Cluster
-    metadata: { name: orders }
-    spec:
-      engine: patroni
-      credentials:
-        monitor: { user: mon, passwordFile: /secrets/monitor, options: { sslmode: require } }
-      failover: { vantages: [x, y, z] }
-    """;
+            apiVersion: pgbaton.io/v1
+            kind: Cluster
+            metadata: { name: orders }
+            spec:
+              engine: patroni
+              credentials:
+                monitor: { user: mon, passwordFile: /secrets/monitor, options: { sslmode: require } }
+              failover: { vantages: [x, y, z] }
+            """;
     private static final Key<MigrationRequest> REQUEST = MigrationRequest.key("orders");
     private static final List<ClusterSpec.Node> MEMBERS =
             List.of(

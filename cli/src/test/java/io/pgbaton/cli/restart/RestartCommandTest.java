@@ -34,11 +34,10 @@ class RestartCommandTest {
     @Test
     void shouldFollowTheRestartUntilAllNodesAreBack() {
         // Given
-        decides(
-                request ->
-                        request.waiting()
-                                ? request.withPlan(STOPS)
-                                : request.withStep(next(request), CommandConsole.NOW));
+        decides(request ->
+                request.waiting()
+                        ? request.withPlan(STOPS)
+                        : request.withStep(next(request), CommandConsole.NOW));
 
         // When
         int exit = console.run("restart", "--author", "ann");
@@ -62,11 +61,10 @@ class RestartCommandTest {
     @Test
     void shouldReportWhereTheRestartStopped() {
         // Given
-        decides(
-                request ->
-                        request.waiting()
-                                ? request.withPlan(STOPS)
-                                : request.ended(State.STOPPED, "pg2 did not come back"));
+        decides(request ->
+                request.waiting()
+                        ? request.withPlan(STOPS)
+                        : request.ended(State.STOPPED, "pg2 did not come back"));
 
         // When
         int exit = console.run("restart", "--node", "pg2");

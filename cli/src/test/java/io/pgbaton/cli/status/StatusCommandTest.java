@@ -211,14 +211,11 @@ class StatusCommandTest {
                         Samples.YAML + "  durability: { synchronousStandbys: 2 }\n",
                         "ann",
                         CommandConsole.NOW));
-        console.monitors.replaceAll(
-                (address, report) ->
-                        new MonitorReport(
-                                report.nodes(),
-                                List.of(
-                                        Samples.pool(
-                                                address, "127.0.0.11:5432", List.of("orders"))),
-                                null));
+        console.monitors.replaceAll((address, report) ->
+                new MonitorReport(
+                        report.nodes(),
+                        List.of(Samples.pool(address, "127.0.0.11:5432", List.of("orders"))),
+                        null));
 
         // When
         console.run("status");

@@ -110,6 +110,7 @@ class MeasureTest {
                           unknown  3 of the failed statements got no response to their commit; their outcome could not be verified
                           logins   9 failed
                                    9 x refused
-                          lost     an unknown number of 300 acknowledged commits (synchronous_commit = on)""");
+                          lost     an unknown number of 300 acknowledged commits (synchronous_commit = on)\
+                        """);
     }
 }

@@ -99,10 +99,8 @@ class SwitchoverCommandTest {
     @Test
     void shouldReportWhyItWasRefused() {
         // Given
-        decides(
-                request ->
-                        request.endedWithoutChange(
-                                State.REFUSED, "the pre-flight report objects", BAD));
+        decides(request ->
+                request.endedWithoutChange(State.REFUSED, "the pre-flight report objects", BAD));
 
         // When
         int exit = console.run("switchover");
@@ -286,10 +284,8 @@ class SwitchoverCommandTest {
     @Test
     void shouldWarnWhenAnOlderCoordinatorDropsTheDrainOptions() {
         // Given
-        decides(
-                request ->
-                        request.withDrainOptions(null)
-                                .endedWithoutChange(State.CHECKED, null, GOOD));
+        decides(request ->
+                request.withDrainOptions(null).endedWithoutChange(State.CHECKED, null, GOOD));
 
         // When
         console.run("switchover", "--dry-run", "--drain-timeout", "30s");

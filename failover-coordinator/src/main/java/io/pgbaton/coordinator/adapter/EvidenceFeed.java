@@ -184,11 +184,8 @@ public final class EvidenceFeed {
     public synchronized Map<String, LastAnswer> lastAnswers() {
         long now = nanoTime.getAsLong();
         Map<String, LastAnswer> last = new HashMap<>();
-        answers.forEach(
-                (node, a) ->
-                        last.put(
-                                node,
-                                new LastAnswer(a.state(), Duration.ofNanos(now - a.nanos()))));
+        answers.forEach((node, a) ->
+                last.put(node, new LastAnswer(a.state(), Duration.ofNanos(now - a.nanos()))));
         return last;
     }
 

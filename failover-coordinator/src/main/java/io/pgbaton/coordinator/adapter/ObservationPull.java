@@ -121,33 +121,28 @@ public final class ObservationPull implements AutoCloseable {
                         TIMEOUT,
                         poller.apply(monitor.vantage()),
                         sequences.getOrDefault(monitor.address(), 0L))
-                .whenComplete(
-                        (answer, failure) -> {
-                            directory.logRejection(monitor, failure);
-                            if (answer != null) {
-                                sequences.compute(monitor.address(), (_, _) -> answer.sequence());
-                                notBefore.remove(monitor.address());
-                                retries.remove(monitor.address());
-                                boolean prompt = System.nanoTime() - asked <= PROMPT.toNanos();
-                                sink.handleResponse(
-                                        monitor.vantage(),
-                                        prompt ? answer.at() : null,
-                                        asked,
-                                        answer);
-                            } else {
-                                LOG.debugf(
-                                        failure,
-                                        "health-monitor did not respond vantage=%s",
-                                        monitor.vantage());
-                                Backoff retry =
-                                        retries.computeIfAbsent(
-                                                monitor.address(),
-                                                _ -> new Backoff(RETRY_DELAY, MAX_PAUSE));
-                                notBefore.put(
+                .whenComplete((answer, failure) -> {
+                    directory.logRejection(monitor, failure);
+                    if (answer != null) {
+                        sequences.compute(monitor.address(), (_, _) -> answer.sequence());
+                        notBefore.remove(monitor.address());
+                        retries.remove(monitor.address());
+                        boolean prompt = System.nanoTime() - asked <= PROMPT.toNanos();
+                        sink.handleResponse(
+                                monitor.vantage(), prompt ? answer.at() : null, asked, answer);
+                    } else {
+                        LOG.debugf(
+                                failure,
+                                "health-monitor did not respond vantage=%s",
+                                monitor.vantage());
+                        Backoff retry =
+                                retries.computeIfAbsent(
                                         monitor.address(),
-                                        System.nanoTime() + retry.next().toNanos());
-                            }
-                        });
+                                        _ -> new Backoff(RETRY_DELAY, MAX_PAUSE));
+                        notBefore.put(
+                                monitor.address(), System.nanoTime() + retry.next().toNanos());
+                    }
+                });
     }
 
     @Override

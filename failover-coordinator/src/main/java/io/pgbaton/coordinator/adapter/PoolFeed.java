@@ -53,15 +53,12 @@ public final class PoolFeed {
     public synchronized Map<String, PoolReachability> reachabilityByPool() {
         Map<String, PoolReachability> snapshots = new TreeMap<>();
         long oldest = System.nanoTime() - MAX_AGE.toNanos();
-        byPool.forEach(
-                (pool, vantages) ->
-                        vantages.values().stream()
-                                .filter(arrival -> arrival.nanos() - oldest > 0)
-                                .map(arrival -> reachability(arrival.seen()))
-                                .forEach(
-                                        reachability ->
-                                                snapshots.merge(
-                                                        pool, reachability, PoolFeed::better)));
+        byPool.forEach((pool, vantages) ->
+                vantages.values().stream()
+                        .filter(arrival -> arrival.nanos() - oldest > 0)
+                        .map(arrival -> reachability(arrival.seen()))
+                        .forEach(reachability ->
+                                snapshots.merge(pool, reachability, PoolFeed::better)));
         outOfService.forEach(
                 pool -> snapshots.computeIfPresent(pool, (name, sight) -> sight.asOutOfService()));
         return snapshots;

@@ -102,11 +102,10 @@ final class ComponentWatch {
         Map<String, String> monitors = new HashMap<>();
         store.list(Key.monitorsPrefix())
                 .entries()
-                .forEach(
-                        entry ->
-                                monitors.put(
-                                        Key.vantage(entry.path()),
-                                        store.read(entry, Member.class).value().address()));
+                .forEach(entry ->
+                        monitors.put(
+                                Key.vantage(entry.path()),
+                                store.read(entry, Member.class).value().address()));
         registered =
                 new Registered(
                         monitors,
@@ -165,10 +164,8 @@ final class ComponentWatch {
 
     private List<Configurator> configurators(Store store, String prefix) {
         return store.list(prefix).entries().stream()
-                .filter(
-                        entry ->
-                                Configurator.mayServe(
-                                        entry.path().substring(prefix.length()), spec.name()))
+                .filter(entry ->
+                        Configurator.mayServe(entry.path().substring(prefix.length()), spec.name()))
                 .map(entry -> store.read(entry, Configurator.class).value())
                 .toList();
     }
@@ -186,21 +183,19 @@ final class ComponentWatch {
         Map<String, List<String>> paused = new HashMap<>();
         decider.pools()
                 .reachabilityByPool()
-                .forEach(
-                        (pool, reachability) -> {
-                            if (!reachability.reachable()) {
-                                down.put(pool, reachability.detail());
-                            }
-                            if (reachability.shut() != null) {
-                                shut.put(pool, reachability.shut());
-                            }
-                            List<String> held =
-                                    pausedByOthers(
-                                            pool, reachability.paused(), topology, suspected);
-                            if (!held.isEmpty()) {
-                                paused.put(pool, held);
-                            }
-                        });
+                .forEach((pool, reachability) -> {
+                    if (!reachability.reachable()) {
+                        down.put(pool, reachability.detail());
+                    }
+                    if (reachability.shut() != null) {
+                        shut.put(pool, reachability.shut());
+                    }
+                    List<String> held =
+                            pausedByOthers(pool, reachability.paused(), topology, suspected);
+                    if (!held.isEmpty()) {
+                        paused.put(pool, held);
+                    }
+                });
         return new ComponentStatus(
                 registered.monitors(),
                 decider.evidence().overloadedVantages(),
@@ -220,10 +215,8 @@ final class ComponentWatch {
                                 .filter(member -> !learners.contains(member))
                                 .toList(),
                         registered.coordinators().stream()
-                                .map(
-                                        member ->
-                                                new ComponentStatus.Instance(
-                                                        member.id(), member.address()))
+                                .map(member ->
+                                        new ComponentStatus.Instance(member.id(), member.address()))
                                 .toList()));
     }
 }

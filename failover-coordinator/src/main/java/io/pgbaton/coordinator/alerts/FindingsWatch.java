@@ -96,14 +96,13 @@ final class FindingsWatch {
         return Optional.of(finding)
                 .filter(_ -> finding.kind() == Finding.Kind.STANDBY_MISSING)
                 .flatMap(_ -> decider.rejoinProgress(finding.subject()))
-                .map(
-                        progress ->
-                                new Finding(
-                                        finding.kind(),
-                                        finding.subject(),
-                                        finding.critical(),
-                                        "%s is rejoining (%s), and starts by itself afterwards; pgbaton status shows the progress"
-                                                .formatted(finding.subject(), progress.activity())))
+                .map(progress ->
+                        new Finding(
+                                finding.kind(),
+                                finding.subject(),
+                                finding.critical(),
+                                "%s is rejoining (%s), and starts by itself afterwards; pgbaton status shows the progress"
+                                        .formatted(finding.subject(), progress.activity())))
                 .orElse(finding);
     }
 }

@@ -106,24 +106,22 @@ public final class OutdatedEtcdHandler {
         journalStore
                 .requests()
                 .staleCopyFlag()
-                .ifPresent(
-                        back ->
-                                against.put(
-                                        context.spec().name(),
-                                        "etcd has an outdated copy of the data, from %s (flagged by %s)"
-                                                .formatted(back.saved(), back.author())));
+                .ifPresent(back ->
+                        against.put(
+                                context.spec().name(),
+                                "etcd has an outdated copy of the data, from %s (flagged by %s)"
+                                        .formatted(back.saved(), back.author())));
         promises.recordAndFindUnknown(newest, context.spec(), evidence)
-                .forEach(
-                        (node, promise) ->
-                                against.put(
-                                        node,
-                                        "has a record of epoch %s; etcd's data ends at epoch %s%s"
-                                                .formatted(
-                                                        promise.epoch(),
-                                                        newest.epoch(),
-                                                        promise.epoch().equals(newest.epoch())
-                                                                ? ", and does not include the decider that wrote that record"
-                                                                : "")));
+                .forEach((node, promise) ->
+                        against.put(
+                                node,
+                                "has a record of epoch %s; etcd's data ends at epoch %s%s"
+                                        .formatted(
+                                                promise.epoch(),
+                                                newest.epoch(),
+                                                promise.epoch().equals(newest.epoch())
+                                                        ? ", and does not include the decider that wrote that record"
+                                                        : "")));
         return against;
     }
 }

@@ -90,33 +90,29 @@ final class SuspicionWriter implements AutoCloseable {
     }
 
     private void put(@Nullable Suspicion suspicion) {
-        write(
-                () ->
-                        journalStore
-                                .notices()
-                                .writeSuspicion(suspicion, suspicion == null ? 0 : lease.id()));
+        write(() ->
+                journalStore
+                        .notices()
+                        .writeSuspicion(suspicion, suspicion == null ? 0 : lease.id()));
     }
 
     private void write(Runnable work) {
-        background.execute(
-                () -> {
-                    try {
-                        if (!loaded) {
-                            journalStore.load();
-                            loaded = true;
-                        }
-                        work.run();
-                    } catch (StoreUnavailable | StepGuard.LeadershipLost e) {
-                        // Retried in the next round. The key is bound to the lease, so it
-                        // disappears with the term at the latest. The write may have been applied,
-                        // so reload before retrying.
-                        loaded = false;
-                        failed = true;
-                        LOG.infof(
-                                "failed to write the suspicion key to etcd cause=%s",
-                                e.getMessage());
-                    }
-                });
+        background.execute(() -> {
+            try {
+                if (!loaded) {
+                    journalStore.load();
+                    loaded = true;
+                }
+                work.run();
+            } catch (StoreUnavailable | StepGuard.LeadershipLost e) {
+                // Retried in the next round. The key is bound to the lease, so it
+                // disappears with the term at the latest. The write may have been applied,
+                // so reload before retrying.
+                loaded = false;
+                failed = true;
+                LOG.infof("failed to write the suspicion key to etcd cause=%s", e.getMessage());
+            }
+        });
     }
 
     /** Stops accepting writes. Queued writes are still attempted while the lease lasts. */

@@ -72,24 +72,22 @@ public final class UnconfirmedDeath {
         }
         List<QuorumRule> rules = Quorum.rules(topology, journalStore.epochs());
         DryCheck.checkAutomatic(context.spec(), rules, evidence, primary, primary)
-                .ifPresent(
-                        refused ->
-                                refusals.report(
-                                        topology.epoch(),
-                                        refused.veto(),
-                                        primary + " is proven dead, but " + refused.veto().text(),
-                                        refused.nodes()));
+                .ifPresent(refused ->
+                        refusals.report(
+                                topology.epoch(),
+                                refused.veto(),
+                                primary + " is proven dead, but " + refused.veto().text(),
+                                refused.nodes()));
     }
 
     private static Map<String, String> unread(Judgement judgement) {
         Map<String, String> nodes = new TreeMap<>();
         judgement
                 .unreadableVoters()
-                .forEach(
-                        node ->
-                                nodes.put(
-                                        node,
-                                        "the monitor role cannot read its walreceiver status: a grant is missing"));
+                .forEach(node ->
+                        nodes.put(
+                                node,
+                                "the monitor role cannot read its walreceiver status: a grant is missing"));
         return nodes;
     }
 }

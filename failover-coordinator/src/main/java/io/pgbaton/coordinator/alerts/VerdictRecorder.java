@@ -74,14 +74,10 @@ final class VerdictRecorder {
                                 context.clock().instant(),
                                 judgement.reason());
         journalStore.notices().verdict(next);
-        known.ifPresent(
-                k ->
-                        VerdictKind.of(k.verdict())
-                                .map(ALERTS::get)
-                                .ifPresent(
-                                        ended ->
-                                                Alert.ofNode(context, k.primary(), ended)
-                                                        .resolve()));
+        known.ifPresent(k ->
+                VerdictKind.of(k.verdict())
+                        .map(ALERTS::get)
+                        .ifPresent(ended -> Alert.ofNode(context, k.primary(), ended).resolve()));
         AlertKind alert = ALERTS.get(judged);
         if (alert != null) {
             Alert.ofNode(context, topology.primary(), alert)

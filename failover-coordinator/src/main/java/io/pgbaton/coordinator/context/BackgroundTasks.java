@@ -54,18 +54,17 @@ public final class BackgroundTasks implements AutoCloseable {
         }
         Thread.ofVirtual()
                 .name("maintenance-" + what)
-                .start(
-                        () -> {
-                            try {
-                                work.run();
-                            } catch (RuntimeException e) {
-                                LOG.debugf(
-                                        "maintenance task failed task=%s cause=%s",
-                                        what, Failures.reason(e, LOG));
-                            } finally {
-                                timers.postpone(what, pause.get());
-                            }
-                        });
+                .start(() -> {
+                    try {
+                        work.run();
+                    } catch (RuntimeException e) {
+                        LOG.debugf(
+                                "maintenance task failed task=%s cause=%s",
+                                what, Failures.reason(e, LOG));
+                    } finally {
+                        timers.postpone(what, pause.get());
+                    }
+                });
     }
 
     /**

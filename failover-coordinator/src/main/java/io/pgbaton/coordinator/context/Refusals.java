@@ -161,11 +161,10 @@ public final class Refusals {
         return journalStore
                 .notices()
                 .refusal()
-                .flatMap(
-                        refusal ->
-                                Arrays.stream(Veto.values())
-                                        .filter(v -> v.label().equals(refusal.veto()))
-                                        .findFirst())
+                .flatMap(refusal ->
+                        Arrays.stream(Veto.values())
+                                .filter(v -> v.label().equals(refusal.veto()))
+                                .findFirst())
                 .filter(veto -> veto.command().isPresent());
     }
 }

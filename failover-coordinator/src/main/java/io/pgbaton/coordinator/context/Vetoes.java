@@ -120,10 +120,9 @@ public final class Vetoes {
             Topology topology, Judgement judgement, Evidence evidence, Duration failingFor) {
         return FailoverDelay.forPrimary(
                         context.spec(), topology, journalStore.epochs(), evidence, failingFor)
-                .or(
-                        () ->
-                                FailoverDelay.forReplay(
-                                        topology, judgement.verdict(), evidence, failingFor))
+                .or(() ->
+                        FailoverDelay.forReplay(
+                                topology, judgement.verdict(), evidence, failingFor))
                 .map(delay -> new Objection(delay.veto(), delay.text(), delay.nodes()));
     }
 
@@ -147,14 +146,13 @@ public final class Vetoes {
         List<QuorumRule> rules = Quorum.rules(topology, journalStore.epochs());
         Optional<CandidateChoice.Outcome.Refused> dry =
                 DryCheck.checkAutomatic(context.spec(), rules, evidence, primary, primary)
-                        .or(
-                                () ->
-                                        dataLoss.veto(
-                                                context.spec(),
-                                                rules,
-                                                evidence,
-                                                judgement.verdict(),
-                                                primary));
+                        .or(() ->
+                                dataLoss.veto(
+                                        context.spec(),
+                                        rules,
+                                        evidence,
+                                        judgement.verdict(),
+                                        primary));
         if (dry.isPresent()) {
             CandidateChoice.Outcome.Refused refused = dry.get();
             return Optional.of(

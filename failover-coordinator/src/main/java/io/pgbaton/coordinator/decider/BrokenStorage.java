@@ -103,10 +103,8 @@ final class BrokenStorage {
                     atPrimary.result() != LoginAttempt.Result.UNTESTED
                             && error.isIn(atPrimary.detail())
                             && attempts.stream()
-                                    .anyMatch(
-                                            attempt ->
-                                                    attempt.result()
-                                                            == LoginAttempt.Result.SUCCEEDED);
+                                    .anyMatch(attempt ->
+                                            attempt.result() == LoginAttempt.Result.SUCCEEDED);
             if (confirms ? result.add(voter) : result.remove(voter)) {
                 LOG.warnf(
                         "a voter tested the primary's storage error voter=%s confirmed=%s error=%s",

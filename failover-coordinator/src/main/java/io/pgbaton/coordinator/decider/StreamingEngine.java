@@ -269,12 +269,9 @@ final class StreamingEngine implements ActiveSiteEngine {
         }
         restorations
                 .advance()
-                .ifPresent(
-                        outcome ->
-                                outcomes.handle(
-                                        primary,
-                                        outcome,
-                                        journalStore.highestPossiblePromise().epoch()));
+                .ifPresent(outcome ->
+                        outcomes.handle(
+                                primary, outcome, journalStore.highestPossiblePromise().epoch()));
         return true;
     }
 
@@ -291,12 +288,9 @@ final class StreamingEngine implements ActiveSiteEngine {
                 .ifPresent(topology -> requests.refuse(topology, outdatedEtcd.reason()));
         outdatedEtcd
                 .refuseOrRecover(evidence)
-                .ifPresent(
-                        outcome ->
-                                outcomes.handle(
-                                        primary,
-                                        outcome,
-                                        journalStore.highestPossiblePromise().epoch()));
+                .ifPresent(outcome ->
+                        outcomes.handle(
+                                primary, outcome, journalStore.highestPossiblePromise().epoch()));
         return true;
     }
 

@@ -122,30 +122,26 @@ final class StuckPrimary {
             threads.add(
                     Thread.ofVirtual()
                             .name("redial-" + voter)
-                            .start(
-                                    () -> {
-                                        String objection = redial.reconnect(voter);
-                                        if (objection == null) {
-                                            took.add(voter);
-                                        } else {
-                                            against.put(voter, objection);
-                                        }
-                                    }));
+                            .start(() -> {
+                                String objection = redial.reconnect(voter);
+                                if (objection == null) {
+                                    took.add(voter);
+                                } else {
+                                    against.put(voter, objection);
+                                }
+                            }));
         }
         Thread.ofVirtual()
                 .name("redial")
-                .start(
-                        () -> {
-                            threads.forEach(StuckPrimary::join);
-                            LOG.infof(
-                                    "forced the voters to reconnect primary=%s succeeded=%s failed=%s",
-                                    topology.primary(), took, against);
-                            redialing =
-                                    new Redialing.Done(
-                                            Set.copyOf(took),
-                                            Map.copyOf(against),
-                                            nanoTime.getAsLong());
-                        });
+                .start(() -> {
+                    threads.forEach(StuckPrimary::join);
+                    LOG.infof(
+                            "forced the voters to reconnect primary=%s succeeded=%s failed=%s",
+                            topology.primary(), took, against);
+                    redialing =
+                            new Redialing.Done(
+                                    Set.copyOf(took), Map.copyOf(against), nanoTime.getAsLong());
+                });
     }
 
     private static void join(Thread thread) {

@@ -71,10 +71,8 @@ public record AbandonedEpochs(Topology topology, Collection<EpochRecord> epochs)
         QuorumRule rule = record.rule();
         Optional<Marker> newest =
                 revoked.stream()
-                        .filter(
-                                one ->
-                                        later.stream()
-                                                .anyMatch(r -> r.voters().contains(one.node())))
+                        .filter(one ->
+                                later.stream().anyMatch(r -> r.voters().contains(one.node())))
                         .map(Revoked::position)
                         .max(Comparator.naturalOrder())
                         .map(position -> position.marker());
@@ -181,14 +179,13 @@ public record AbandonedEpochs(Topology topology, Collection<EpochRecord> epochs)
             names.add(oldPrimary);
         }
         return records.stream()
-                        .allMatch(
-                                record ->
-                                        record.rule() != null
-                                                && proves(record)
-                                                && record.rule().synchronous()
-                                                && record.rule().enoughRevoked(names)
-                                                && record.journal() != null
-                                                && record.journal().candidate() != null)
+                        .allMatch(record ->
+                                record.rule() != null
+                                        && proves(record)
+                                        && record.rule().synchronous()
+                                        && record.rule().enoughRevoked(names)
+                                        && record.journal() != null
+                                        && record.journal().candidate() != null)
                 && revoked.stream()
                         .allMatch(
                                 one -> one.position().history().timeline() <= topology.timeline());

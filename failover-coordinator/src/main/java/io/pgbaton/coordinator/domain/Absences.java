@@ -45,12 +45,11 @@ public final class Absences {
     /** Returns the voters that have not been streaming for longer than the given time. */
     public SortedSet<String> absentLongerThan(Duration bound, long nanos) {
         SortedSet<String> gone = new TreeSet<>();
-        since.forEach(
-                (voter, began) -> {
-                    if (nanos - began > bound.toNanos()) {
-                        gone.add(voter);
-                    }
-                });
+        since.forEach((voter, began) -> {
+            if (nanos - began > bound.toNanos()) {
+                gone.add(voter);
+            }
+        });
         return gone;
     }
 }

@@ -77,13 +77,12 @@ public final class AsyncDataLossEstimate {
                     without, "is not proven dead, and may still be committing without a standby");
         }
         return answeringVantage(spec, evidence, without)
-                .flatMap(
-                        vantage ->
-                                refused(
-                                        without,
-                                        "still responds to vantage "
-                                                + vantage
-                                                + ", and can commit without a standby"));
+                .flatMap(vantage ->
+                        refused(
+                                without,
+                                "still responds to vantage "
+                                        + vantage
+                                        + ", and can commit without a standby"));
     }
 
     /**
@@ -94,12 +93,11 @@ public final class AsyncDataLossEstimate {
             ClusterSpec spec, Evidence evidence, String node) {
         return evidence.of(node).entrySet().stream()
                 .filter(observation -> observation.getValue().fresh())
-                .filter(
-                        observation ->
-                                observation.getValue().alive()
-                                        || observation
-                                                .getValue()
-                                                .restarting(spec.failover().restartGrace()))
+                .filter(observation ->
+                        observation.getValue().alive()
+                                || observation
+                                        .getValue()
+                                        .restarting(spec.failover().restartGrace()))
                 .map(Map.Entry::getKey)
                 .min(Comparator.naturalOrder());
     }

@@ -95,10 +95,9 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
             for (Promotion promotion : promotions.reversed()) {
                 boolean rival =
                         logs.stream()
-                                .anyMatch(
-                                        other ->
-                                                !other.node().equals(revoked.node())
-                                                        && mayHaveAcknowledged(other, promotion));
+                                .anyMatch(other ->
+                                        !other.node().equals(revoked.node())
+                                                && mayHaveAcknowledged(other, promotion));
                 if (rival && !isOnBranchOf(revoked, promotion, promotions)) {
                     return Optional.of(new Doubt(revoked, promotion));
                 }
@@ -148,10 +147,8 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
                 .map(Promotion::rule)
                 .filter(rule -> rule.primary().equals(promotion.rule().primary()))
                 .filter(rule -> !rule.voters().contains(topology.primary()))
-                .filter(
-                        rule ->
-                                !AbandonedEpochs.widened(spec, rule, rule.epoch(), _ -> true)
-                                        .equals(rule))
+                .filter(rule ->
+                        !AbandonedEpochs.widened(spec, rule, rule.epoch(), _ -> true).equals(rule))
                 .anyMatch(rule -> rule.voters().contains(revoked.node()));
     }
 
@@ -165,11 +162,9 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
         boolean descendant =
                 promotion.fork().timeline() == topology.timeline()
                         && logs.stream()
-                                .anyMatch(
-                                        revoked ->
-                                                mayHaveAcknowledged(revoked, promotion)
-                                                        && wasCompared(
-                                                                revoked, promotion, promotions));
+                                .anyMatch(revoked ->
+                                        mayHaveAcknowledged(revoked, promotion)
+                                                && wasCompared(revoked, promotion, promotions));
         return descendant
                 && promotions.size() == counting().size()
                 && promotions.stream()

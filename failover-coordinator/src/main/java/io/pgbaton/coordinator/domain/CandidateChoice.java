@@ -124,12 +124,11 @@ public final class CandidateChoice {
                 .filter(r -> r.node().equals(wanted))
                 .findFirst()
                 .map(r -> chosen(spec, epoch, currentN, rules, voters.keySet(), r))
-                .orElseGet(
-                        () -> {
-                            missing(rules, voters.keySet()).forEach(against::putIfAbsent);
-                            String why = against.getOrDefault(wanted, Objection.NO_VOTER.text());
-                            return new Outcome.Refused(passedOver, Map.of(wanted, why));
-                        });
+                .orElseGet(() -> {
+                    missing(rules, voters.keySet()).forEach(against::putIfAbsent);
+                    String why = against.getOrDefault(wanted, Objection.NO_VOTER.text());
+                    return new Outcome.Refused(passedOver, Map.of(wanted, why));
+                });
     }
 
     /**

@@ -176,10 +176,8 @@ public final class Eligibility {
         NodeState state = seen.get();
         boolean older =
                 evidence.state(topology.primary())
-                        .filter(
-                                primary ->
-                                        major(primary.serverVersion())
-                                                > major(state.serverVersion()))
+                        .filter(primary ->
+                                major(primary.serverVersion()) > major(state.serverVersion()))
                         .isPresent();
         return require(
                         StreamingStandbys.follows(spec, topology, node, state),
@@ -197,9 +195,8 @@ public final class Eligibility {
         long bytes = evidence.state(node).map(Eligibility::backlog).orElse(0L);
         boolean slow =
                 evidence.backlog(node)
-                        .filter(
-                                backlog ->
-                                        backlog.advancesForLongerThan(FailoverDelay.SHORT_REPLAY))
+                        .filter(backlog ->
+                                backlog.advancesForLongerThan(FailoverDelay.SHORT_REPLAY))
                         .isPresent();
         return require(bytes <= Lag.MAX_BYTES && !slow, Objection.REPLAY_LAGGING, bytes);
     }

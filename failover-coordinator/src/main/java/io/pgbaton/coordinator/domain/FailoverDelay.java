@@ -54,16 +54,13 @@ public record FailoverDelay(Veto veto, String text, Map<String, String> nodes) {
             Eligibility.ignoringDeclaration(name)
                     .requireSeenAsStandby(evidence)
                     .objection()
-                    .or(
-                            () ->
-                                    epochs.stream()
-                                            .filter(
-                                                    record ->
-                                                            record.toReclone().contains(name)
-                                                                    && !topology.voters()
-                                                                            .contains(name))
-                                            .findAny()
-                                            .map(_ -> "must be re-cloned"))
+                    .or(() ->
+                            epochs.stream()
+                                    .filter(record ->
+                                            record.toReclone().contains(name)
+                                                    && !topology.voters().contains(name))
+                                    .findAny()
+                                    .map(_ -> "must be re-cloned"))
                     .ifPresentOrElse(why -> missing.put(name, why), () -> standbys.add(name));
         }
         if (!mayWaitForPrimary(spec, failingFor) || restoresWrites(spec, topology, standbys)) {
@@ -114,12 +111,11 @@ public record FailoverDelay(Veto veto, String text, Map<String, String> nodes) {
         }
         return ReplayWait.of(topology.rules(), evidence)
                 .filter(wait -> wait.backlog().advancesForLongerThan(SHORT_REPLAY))
-                .map(
-                        wait ->
-                                new FailoverDelay(
-                                        Veto.WAITING_FOR_REPLAY,
-                                        "%s; the failover starts after that, unless %s has recovered"
-                                                .formatted(wait.describe(), topology.primary()),
-                                        Map.of(wait.node(), wait.reason())));
+                .map(wait ->
+                        new FailoverDelay(
+                                Veto.WAITING_FOR_REPLAY,
+                                "%s; the failover starts after that, unless %s has recovered"
+                                        .formatted(wait.describe(), topology.primary()),
+                                Map.of(wait.node(), wait.reason())));
     }
 }

@@ -126,10 +126,9 @@ public sealed interface NextStep {
                 && !isGone(seen, candidate.node())
                 && seen.evidence()
                         .state(candidate.node())
-                        .filter(
-                                state ->
-                                        !state.inRecovery()
-                                                && state.timeline() <= candidate.fork().timeline())
+                        .filter(state ->
+                                !state.inRecovery()
+                                        && state.timeline() <= candidate.fork().timeline())
                         .isEmpty();
     }
 
@@ -161,10 +160,8 @@ public sealed interface NextStep {
         // A candidate that may have acknowledged commits alone (n = 0) may have the only copy of
         // them.
         return rules.stream()
-                        .allMatch(
-                                rule ->
-                                        rule.synchronous()
-                                                || rule.epoch().compareTo(topology.epoch()) <= 0)
+                        .allMatch(rule ->
+                                rule.synchronous() || rule.epoch().compareTo(topology.epoch()) <= 0)
                 && DryCheck.checkAutomatic(
                                 seen.spec(), rules, seen.evidence(), without, topology.primary())
                         .isEmpty();

@@ -64,14 +64,13 @@ public record Preflight(
         @Nullable String to =
                 able.stream()
                         .min(
-                                Comparator.comparingInt(
-                                                (String node) ->
-                                                        missingSlots(
-                                                                        spec,
-                                                                        evidence,
-                                                                        topology.primary(),
-                                                                        node)
-                                                                .size())
+                                Comparator.comparingInt((String node) ->
+                                                missingSlots(
+                                                                spec,
+                                                                evidence,
+                                                                topology.primary(),
+                                                                node)
+                                                        .size())
                                         .thenComparing(
                                                 CandidateChoice.preference(
                                                         spec, topology.primary())))
@@ -102,10 +101,8 @@ public record Preflight(
         }
         readiness.unchecked().stream()
                 .filter(open -> open.node().equals(to))
-                .forEach(
-                        open ->
-                                checks.add(
-                                        passed(SwitchoverReport.UNKNOWN, to + ": " + open.text())));
+                .forEach(open ->
+                        checks.add(passed(SwitchoverReport.UNKNOWN, to + ": " + open.text())));
         spec.pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         Sites sites = spec.sites();
         if (sites != null) {
@@ -125,16 +122,15 @@ public record Preflight(
      */
     public boolean mayPassSoon(SwitchoverReport report, @Nullable String wanted) {
         return report.failedChecks().stream()
-                .allMatch(
-                        check ->
-                                switch (check.name()) {
-                                    case "hold", "settings" -> false;
-                                    case "primary" -> !judgement.verdict().servesClients();
-                                    case "candidate" ->
-                                            (wanted == null ? others() : List.of(wanted))
-                                                    .stream().anyMatch(this::mayCatchUp);
-                                    default -> true;
-                                });
+                .allMatch(check ->
+                        switch (check.name()) {
+                            case "hold", "settings" -> false;
+                            case "primary" -> !judgement.verdict().servesClients();
+                            case "candidate" ->
+                                    (wanted == null ? others() : List.of(wanted))
+                                            .stream().anyMatch(this::mayCatchUp);
+                            default -> true;
+                        });
     }
 
     /**
@@ -144,10 +140,8 @@ public record Preflight(
             ClusterSpec spec, Evidence evidence, String primary, String standby) {
         return evidence.state(primary)
                 .filter(_ -> FailoverSlots.areEnabled(spec))
-                .flatMap(
-                        source ->
-                                evidence.state(standby)
-                                        .map(copy -> FailoverSlots.missingOn(copy, source)))
+                .flatMap(source ->
+                        evidence.state(standby).map(copy -> FailoverSlots.missingOn(copy, source)))
                 .orElse(List.of());
     }
 
@@ -236,12 +230,11 @@ public record Preflight(
     private SwitchoverReport.Check checkVoters() {
         SortedMap<String, String> stuck = readiness.unmodifiableNodes();
         return DryCheck.check(spec, rules, evidence.without(stuck.keySet()), topology.primary())
-                .map(
-                        refused -> {
-                            SortedMap<String, String> against = new TreeMap<>(refused.nodes());
-                            stuck.forEach(against::replace);
-                            return failed("voters", refused.veto().text() + " " + against);
-                        })
+                .map(refused -> {
+                    SortedMap<String, String> against = new TreeMap<>(refused.nodes());
+                    stuck.forEach(against::replace);
+                    return failed("voters", refused.veto().text() + " " + against);
+                })
                 .orElseGet(this::checkVotersReplay);
     }
 

@@ -38,13 +38,11 @@ public record ReplayWait(String node, ReplayBacklog backlog) {
                 .flatMap(rule -> rule.voters().stream())
                 .distinct()
                 .filter(voter -> evidence.state(voter).filter(NodeState::inRecovery).isPresent())
-                .forEach(
-                        voter ->
-                                evidence.backlog(voter)
-                                        .ifPresentOrElse(
-                                                backlog ->
-                                                        lagging.add(new ReplayWait(voter, backlog)),
-                                                () -> ready.add(voter)));
+                .forEach(voter ->
+                        evidence.backlog(voter)
+                                .ifPresentOrElse(
+                                        backlog -> lagging.add(new ReplayWait(voter, backlog)),
+                                        () -> ready.add(voter)));
         if (Quorum.hasEnoughRevoked(rules, ready)) {
             return Optional.empty();
         }

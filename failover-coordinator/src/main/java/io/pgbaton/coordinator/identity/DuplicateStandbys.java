@@ -63,10 +63,8 @@ public final class DuplicateStandbys {
     private static boolean duplicated(String node, NodeState primary, Evidence evidence) {
         long senders =
                 primary.senders().stream()
-                        .filter(
-                                sender ->
-                                        sender.name().equalsIgnoreCase(node)
-                                                && sender.flushLsn() != null)
+                        .filter(sender ->
+                                sender.name().equalsIgnoreCase(node) && sender.flushLsn() != null)
                         .count();
         boolean knownNotToStream =
                 evidence.state(node).filter(state -> state.receiver() == null).isPresent();

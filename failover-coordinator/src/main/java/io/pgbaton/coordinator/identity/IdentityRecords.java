@@ -53,22 +53,21 @@ final class IdentityRecords {
      * that are no longer declared.
      */
     void reconcile() {
-        write(
-                snapshot -> {
-                    ClusterSpec spec = snapshot.declaredFile().readIfParsable().orElse(null);
-                    if (spec == null || snapshot.get(Key.topology(cluster)).isEmpty()) {
-                        return List.of();
-                    }
-                    KnownServers known = snapshot.servers(spec);
-                    if (known == null || restoredSinceLastWrite(snapshot)) {
-                        return List.of(
-                                Change.put(
-                                        key,
-                                        snapshot.get(key),
-                                        KnownServers.atDeclaredAddresses(spec, clock.instant())));
-                    }
-                    return withoutRemovedNodes(snapshot, known);
-                });
+        write(snapshot -> {
+            ClusterSpec spec = snapshot.declaredFile().readIfParsable().orElse(null);
+            if (spec == null || snapshot.get(Key.topology(cluster)).isEmpty()) {
+                return List.of();
+            }
+            KnownServers known = snapshot.servers(spec);
+            if (known == null || restoredSinceLastWrite(snapshot)) {
+                return List.of(
+                        Change.put(
+                                key,
+                                snapshot.get(key),
+                                KnownServers.atDeclaredAddresses(spec, clock.instant())));
+            }
+            return withoutRemovedNodes(snapshot, known);
+        });
     }
 
     private boolean restoredSinceLastWrite(ClusterSnapshot snapshot) {
@@ -112,32 +111,31 @@ final class IdentityRecords {
     void record(
             KnownServers knownServers, ClusterSpec.Node node, IdentityResult.Identified result) {
         boolean written =
-                write(
-                        snapshot -> {
-                            Identities stored = snapshot.value(key);
-                            if (stored == null
-                                    || restoredSinceLastWrite(snapshot)
-                                    || !Objects.equals(
-                                            stored.nodes().get(node.name()),
-                                            knownServers.identities().nodes().get(node.name()))) {
-                                return List.of();
-                            }
-                            ServerFacts facts = result.facts();
-                            Identities next =
-                                    stored.with(
-                                            node.name(),
-                                            new NodeIdentity(
-                                                    node.host(),
-                                                    node.port(),
-                                                    facts.instance(),
-                                                    result.proof().text(),
-                                                    clock.instant()));
-                            if (next.system() == null
-                                    && node.name().equals(knownServers.topology().primary())) {
-                                next = new Identities(facts.system(), next.nodes(), next.routes());
-                            }
-                            return List.of(Change.put(key, snapshot.get(key), next));
-                        });
+                write(snapshot -> {
+                    Identities stored = snapshot.value(key);
+                    if (stored == null
+                            || restoredSinceLastWrite(snapshot)
+                            || !Objects.equals(
+                                    stored.nodes().get(node.name()),
+                                    knownServers.identities().nodes().get(node.name()))) {
+                        return List.of();
+                    }
+                    ServerFacts facts = result.facts();
+                    Identities next =
+                            stored.with(
+                                    node.name(),
+                                    new NodeIdentity(
+                                            node.host(),
+                                            node.port(),
+                                            facts.instance(),
+                                            result.proof().text(),
+                                            clock.instant()));
+                    if (next.system() == null
+                            && node.name().equals(knownServers.topology().primary())) {
+                        next = new Identities(facts.system(), next.nodes(), next.routes());
+                    }
+                    return List.of(Change.put(key, snapshot.get(key), next));
+                });
         if (written) {
             LOG.infof(
                     "server identified cluster=%s node=%s address=%s proof=%s",
@@ -154,19 +152,18 @@ final class IdentityRecords {
         if (known == null || known.rejects(server)) {
             return;
         }
-        write(
-                snapshot -> {
-                    Identities stored = snapshot.value(key);
-                    return stored == null
-                                    || restoredSinceLastWrite(snapshot)
-                                    || !known.equals(stored.nodes().get(node))
-                            ? List.of()
-                            : List.of(
-                                    Change.put(
-                                            key,
-                                            snapshot.get(key),
-                                            stored.with(node, known.withRejected(server))));
-                });
+        write(snapshot -> {
+            Identities stored = snapshot.value(key);
+            return stored == null
+                            || restoredSinceLastWrite(snapshot)
+                            || !known.equals(stored.nodes().get(node))
+                    ? List.of()
+                    : List.of(
+                            Change.put(
+                                    key,
+                                    snapshot.get(key),
+                                    stored.with(node, known.withRejected(server))));
+        });
     }
 
     /**
@@ -179,21 +176,20 @@ final class IdentityRecords {
     boolean recordRoute(
             KnownServers knownServers, String source, String target, @Nullable String address) {
         boolean written =
-                write(
-                        snapshot -> {
-                            Identities stored = snapshot.value(key);
-                            return stored == null
-                                            || restoredSinceLastWrite(snapshot)
-                                            || !Objects.equals(
-                                                    stored.nodes().get(target),
-                                                    knownServers.identities().nodes().get(target))
-                                    ? List.of()
-                                    : List.of(
-                                            Change.put(
-                                                    key,
-                                                    snapshot.get(key),
-                                                    stored.withRoute(source, target, address)));
-                        });
+                write(snapshot -> {
+                    Identities stored = snapshot.value(key);
+                    return stored == null
+                                    || restoredSinceLastWrite(snapshot)
+                                    || !Objects.equals(
+                                            stored.nodes().get(target),
+                                            knownServers.identities().nodes().get(target))
+                            ? List.of()
+                            : List.of(
+                                    Change.put(
+                                            key,
+                                            snapshot.get(key),
+                                            stored.withRoute(source, target, address)));
+                });
         if (written) {
             LOG.infof(
                     "replication route changed cluster=%s from=%s to=%s hostaddr=%s",

@@ -136,11 +136,10 @@ public final class JournalStore {
     private List<Change<EpochRecord>> changesToUnlist(String node, Predicate<Epoch> which) {
         return epochs().stream()
                 .filter(record -> which.test(record.epoch()) && record.toReclone().contains(node))
-                .map(
-                        record ->
-                                change(
-                                        Key.epoch(cluster, record.epoch()),
-                                        record.withoutNodeToReclone(node)))
+                .map(record ->
+                        change(
+                                Key.epoch(cluster, record.epoch()),
+                                record.withoutNodeToReclone(node)))
                 .toList();
     }
 
@@ -263,12 +262,10 @@ public final class JournalStore {
         current.load();
         current.value(Key.identities(cluster))
                 .filter(identities -> !restoration.applyTo(identities).equals(identities))
-                .ifPresent(
-                        identities ->
-                                changes.add(
-                                        current.change(
-                                                Key.identities(cluster),
-                                                restoration.applyTo(identities))));
+                .ifPresent(identities ->
+                        changes.add(
+                                current.change(
+                                        Key.identities(cluster), restoration.applyTo(identities))));
         adopt(topology, without, changes);
     }
 
@@ -339,12 +336,11 @@ public final class JournalStore {
                 .map(Journal::phase)
                 .filter(stands -> stands != journal.phase())
                 .filter(stands -> !stands.canReach(journal.phase()))
-                .ifPresent(
-                        stands -> {
-                            throw new IllegalStateException(
-                                    "epoch %s: phase %s cannot follow %s"
-                                            .formatted(journal.epoch(), journal.phase(), stands));
-                        });
+                .ifPresent(stands -> {
+                    throw new IllegalStateException(
+                            "epoch %s: phase %s cannot follow %s"
+                                    .formatted(journal.epoch(), journal.phase(), stands));
+                });
         return change(Key.recovery(cluster), journal);
     }
 

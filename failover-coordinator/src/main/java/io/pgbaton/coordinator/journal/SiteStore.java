@@ -138,10 +138,8 @@ public final class SiteStore {
     public void deleteBatonWait() {
         keys.value(Key.recovery(cluster))
                 .filter(Journal::awaitingBaton)
-                .ifPresent(
-                        open ->
-                                keys.commit(
-                                        keys.change(Key.recovery(cluster), null),
-                                        records.abandoned(open)));
+                .ifPresent(open ->
+                        keys.commit(
+                                keys.change(Key.recovery(cluster), null), records.abandoned(open)));
     }
 }

@@ -104,11 +104,10 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
         }
         String host = "host/" + pod.getSpec().getNodeName();
         return zone(pod)
-                .filter(
-                        zone ->
-                                all.stream()
-                                        .flatMap(other -> zone(other).stream())
-                                        .anyMatch(other -> !other.equals(zone)))
+                .filter(zone ->
+                        all.stream()
+                                .flatMap(other -> zone(other).stream())
+                                .anyMatch(other -> !other.equals(zone)))
                 .map(zone -> List.of(host, "zone/" + zone))
                 .orElse(List.of(host));
     }

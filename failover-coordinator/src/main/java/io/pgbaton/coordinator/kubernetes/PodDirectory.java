@@ -70,15 +70,14 @@ public final class PodDirectory implements AutoCloseable {
                 .findFirst()
                 .map(node -> OPERATOR_HOST.matcher(node.host()))
                 .filter(Matcher::matches)
-                .map(
-                        host ->
-                                byCluster.computeIfAbsent(
-                                        spec.name(),
-                                        name ->
-                                                new KubernetesPods(
-                                                        client,
-                                                        host.group(1),
-                                                        Map.of(CLUSTER_LABEL, name))))
+                .map(host ->
+                        byCluster.computeIfAbsent(
+                                spec.name(),
+                                name ->
+                                        new KubernetesPods(
+                                                client,
+                                                host.group(1),
+                                                Map.of(CLUSTER_LABEL, name))))
                 .orElse(null);
     }
 

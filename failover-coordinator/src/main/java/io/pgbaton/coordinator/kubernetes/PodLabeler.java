@@ -150,11 +150,10 @@ public final class PodLabeler implements AutoCloseable {
         }
         sharedHosts
                 .newlyShared(hosts)
-                .forEach(
-                        (host, nodes) ->
-                                LOG.warnf(
-                                        "several PostgreSQL pods run on one Kubernetes node and would fail together host=%s nodes=%s",
-                                        host, nodes));
+                .forEach((host, nodes) ->
+                        LOG.warnf(
+                                "several PostgreSQL pods run on one Kubernetes node and would fail together host=%s nodes=%s",
+                                host, nodes));
     }
 
     private void label(NodeLine node, boolean moving) throws IOException {

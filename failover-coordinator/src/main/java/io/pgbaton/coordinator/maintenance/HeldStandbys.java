@@ -123,10 +123,9 @@ final class HeldStandbys {
 
     private Set<String> namesMatching(Epoch epoch, Predicate<HeldStandby> which) {
         return found.entrySet().stream()
-                .filter(
-                        entry ->
-                                entry.getValue().epoch().equals(epoch)
-                                        && which.test(entry.getValue().standby()))
+                .filter(entry ->
+                        entry.getValue().epoch().equals(epoch)
+                                && which.test(entry.getValue().standby()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

@@ -116,9 +116,8 @@ final class InPlaceRestart {
             return Optional.of("it is " + verdict.label());
         }
         return ended.flatMap(RestartRuns.Ended::problem)
-                .or(
-                        () ->
-                                ended.filter(run -> run.timeSinceEnd().compareTo(STARTUP) > 0)
-                                        .map(_ -> "it did not accept connections in time"));
+                .or(() ->
+                        ended.filter(run -> run.timeSinceEnd().compareTo(STARTUP) > 0)
+                                .map(_ -> "it did not accept connections in time"));
     }
 }

@@ -117,11 +117,8 @@ final class NextStartReader {
             new ReplicationLoginProbe(dialer, spec, routes)
                     .probeFrom(node.name(), List.of(primary)).stream()
                             .filter(attempt -> attempt.result() == LoginAttempt.Result.FAILED)
-                            .forEach(
-                                    attempt ->
-                                            errors.add(
-                                                    attempt.failure(
-                                                            spec.credentials().replication())));
+                            .forEach(attempt ->
+                                    errors.add(attempt.failure(spec.credentials().replication())));
         }
         Login login = Login.readOnly(spec.credentials().control(), ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, TIMEOUT)) {
@@ -163,10 +160,9 @@ final class NextStartReader {
         added.removeAll(MODULES);
         added.removeAll(column(session, "select name from pg_available_extensions"));
         return added.stream()
-                .map(
-                        library ->
-                                "shared_preload_libraries: no extension %s is installed (if the library exists, run grants.sql again so that pgbaton can find it)"
-                                        .formatted(library))
+                .map(library ->
+                        "shared_preload_libraries: no extension %s is installed (if the library exists, run grants.sql again so that pgbaton can find it)"
+                                .formatted(library))
                 .toList();
     }
 

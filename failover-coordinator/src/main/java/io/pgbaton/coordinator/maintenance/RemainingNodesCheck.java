@@ -100,15 +100,10 @@ final class RemainingNodesCheck {
         }
         Optional<String> objection =
                 check.objection()
-                        .or(
-                                () ->
-                                        left.stream()
-                                                .flatMap(
-                                                        node ->
-                                                                plan
-                                                                        .restartObjection(node)
-                                                                        .stream())
-                                                .findFirst());
+                        .or(() ->
+                                left.stream()
+                                        .flatMap(node -> plan.restartObjection(node).stream())
+                                        .findFirst());
         objection.ifPresent(why -> ending.end(request, failed, why));
         return objection.isPresent() ? Optional.empty() : Optional.of(check);
     }

@@ -67,15 +67,14 @@ final class RestartRuns {
         Run run = new Run();
         Thread.ofVirtual()
                 .name("rolling-restart-" + node.name())
-                .start(
-                        () -> {
-                            before.run();
-                            Optional<String> problem = restart.run(node);
-                            LOG.infof(
-                                    "restart attempted for a rolling restart node=%s error=%s",
-                                    node.name(), problem.orElse("none"));
-                            run.ended = Optional.of(new Ended(System.nanoTime(), problem));
-                        });
+                .start(() -> {
+                    before.run();
+                    Optional<String> problem = restart.run(node);
+                    LOG.infof(
+                            "restart attempted for a rolling restart node=%s error=%s",
+                            node.name(), problem.orElse("none"));
+                    run.ended = Optional.of(new Ended(System.nanoTime(), problem));
+                });
         return run;
     }
 }

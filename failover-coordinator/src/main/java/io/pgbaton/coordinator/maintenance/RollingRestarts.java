@@ -142,22 +142,18 @@ public final class RollingRestarts {
             return;
         }
         inPlace.failure(judgement.verdict(), runs.result(topology.primary()))
-                .ifPresent(
-                        why -> {
-                            inPlace.release();
-                            journalStore
-                                    .requests()
-                                    .restart()
-                                    .filter(request -> !request.hasEnded())
-                                    .ifPresent(
-                                            request ->
-                                                    end(
-                                                            request,
-                                                            State.STOPPED,
-                                                            topology.primary()
-                                                                    + " did not come back: "
-                                                                    + why));
-                        });
+                .ifPresent(why -> {
+                    inPlace.release();
+                    journalStore
+                            .requests()
+                            .restart()
+                            .filter(request -> !request.hasEnded())
+                            .ifPresent(request ->
+                                    end(
+                                            request,
+                                            State.STOPPED,
+                                            topology.primary() + " did not come back: " + why));
+                });
     }
 
     private void restartInPlace(
@@ -224,11 +220,8 @@ public final class RollingRestarts {
         }
         remaining
                 .run(request, stops, plan)
-                .ifPresent(
-                        check ->
-                                journalStore
-                                        .requests()
-                                        .storeResult(planned(request, stops, check)));
+                .ifPresent(check ->
+                        journalStore.requests().storeResult(planned(request, stops, check)));
     }
 
     private static RestartRequest planned(
@@ -278,13 +271,12 @@ public final class RollingRestarts {
         }
         Optional<String> unwell =
                 reasonToWait(judgement, plan)
-                        .or(
-                                () ->
-                                        journalStore
-                                                .requests()
-                                                .holdInForce(now())
-                                                .filter(_ -> stop.inPlace())
-                                                .map(Hold::describe));
+                        .or(() ->
+                                journalStore
+                                        .requests()
+                                        .holdInForce(now())
+                                        .filter(_ -> stop.inPlace())
+                                        .map(Hold::describe));
         if (unwell.isEmpty()) {
             // The primary is checked when its switchover is requested.
             if (stop.moves() || remaining.run(request, request.stops(), plan).isPresent()) {
@@ -352,16 +344,15 @@ public final class RollingRestarts {
             String author = request.author() + ", for a restart";
             remaining
                     .run(request, request.stops(), plan)
-                    .map(
-                            check ->
-                                    SwitchoverRequest.request(
-                                                    request.id(),
-                                                    author,
-                                                    check.candidate(),
-                                                    null,
-                                                    false,
-                                                    now())
-                                            .withForce(request.force()))
+                    .map(check ->
+                            SwitchoverRequest.request(
+                                            request.id(),
+                                            author,
+                                            check.candidate(),
+                                            null,
+                                            false,
+                                            now())
+                                    .withForce(request.force()))
                     .ifPresent(journalStore.requests()::storeResult);
         } else if (!last.get().hasEnded()) {
             // The switchover has its own limits.

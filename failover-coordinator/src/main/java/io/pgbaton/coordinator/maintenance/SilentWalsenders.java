@@ -46,11 +46,10 @@ final class SilentWalsenders {
         for (ClusterSpec.Node node : spec.allNodes()) {
             NodeState.Sender behind =
                     senders.stream()
-                            .filter(
-                                    sender ->
-                                            sender.name().equals(node.name())
-                                                    && sender.lagBytes() > 0
-                                                    && sender.flushLsn() != null)
+                            .filter(sender ->
+                                    sender.name().equals(node.name())
+                                            && sender.lagBytes() > 0
+                                            && sender.flushLsn() != null)
                             .findFirst()
                             .orElse(null);
             Duration unconfirmed =

@@ -27,15 +27,15 @@ final class MigrationNodes {
 
     private static final String STATE =
             """
-    with names as materialized (
-      select setting, seqno, sourcefile like '%%/postgresql.auto.conf' as own
-        from pg_file_settings where lower(name) = 'synchronous_standby_names')
-    select pg_is_in_recovery()::int as standby,
-           (exists (select from names where own) or exists (select from pg_settings
-             where name = 'synchronous_standby_names' and sourcefile like '%%/postgresql.auto.conf'))::int as own,
-           coalesce((select setting from names where not own order by seqno desc limit 1), '') as patronis,
-           exists (select from %s)::int as slots
-    """;
+            with names as materialized (
+              select setting, seqno, sourcefile like '%%/postgresql.auto.conf' as own
+                from pg_file_settings where lower(name) = 'synchronous_standby_names')
+            select pg_is_in_recovery()::int as standby,
+                   (exists (select from names where own) or exists (select from pg_settings
+                     where name = 'synchronous_standby_names' and sourcefile like '%%/postgresql.auto.conf'))::int as own,
+                   coalesce((select setting from names where not own order by seqno desc limit 1), '') as patronis,
+                   exists (select from %s)::int as slots
+            """;
 
     private final NodeAccess access;
     private final PatroniKeys keys;
@@ -58,15 +58,10 @@ final class MigrationNodes {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Node>> all =
                     names.stream()
-                            .map(
-                                    name ->
-                                            CompletableFuture.supplyAsync(
-                                                    () ->
-                                                            observeNode(
-                                                                    name,
-                                                                    primary,
-                                                                    knownDown.test(name)),
-                                                    threads))
+                            .map(name ->
+                                    CompletableFuture.supplyAsync(
+                                            () -> observeNode(name, primary, knownDown.test(name)),
+                                            threads))
                             .toList();
             return all.stream().map(CompletableFuture::join).toList();
         }

@@ -83,12 +83,11 @@ final class MigrationPlan {
                                     .orElse(step(Action.ADOPT, "adopting the cluster"));
             case PGBATON ->
                     stopAgents()
-                            .or(
-                                    () ->
-                                            on(
-                                                    Node::memberSlots,
-                                                    Action.DROP_SLOTS,
-                                                    "dropping Patroni's replication slots on "))
+                            .or(() ->
+                                    on(
+                                            Node::memberSlots,
+                                            Action.DROP_SLOTS,
+                                            "dropping Patroni's replication slots on "))
                             .or(this::awaitServers)
                             .orElse(step(Action.FINISH, ""));
         };
@@ -118,20 +117,16 @@ final class MigrationPlan {
                     resetSettings(_ -> true)
                             .or(() -> startAgents(_ -> true))
                             .or(this::awaitServers)
-                            .or(
-                                    () ->
-                                            on(
-                                                    node -> node.setting() == OwnSetting.NEEDED,
-                                                    Action.WAIT,
-                                                    "waiting for Patroni to set synchronous_standby_names on "))
-                            .or(
-                                    () ->
-                                            on(
-                                                    node ->
-                                                            !state.paused()
-                                                                    && node.agent() == Agent.PAUSED,
-                                                    Action.WAIT,
-                                                    "waiting for Patroni to resume on "))
+                            .or(() ->
+                                    on(
+                                            node -> node.setting() == OwnSetting.NEEDED,
+                                            Action.WAIT,
+                                            "waiting for Patroni to set synchronous_standby_names on "))
+                            .or(() ->
+                                    on(
+                                            node -> !state.paused() && node.agent() == Agent.PAUSED,
+                                            Action.WAIT,
+                                            "waiting for Patroni to resume on "))
                             .or(this::awaitSyncStandby)
                             .orElse(step(Action.FINISH, ""));
         };
@@ -163,12 +158,11 @@ final class MigrationPlan {
     /** An agent that is not paused would stop PostgreSQL when it exits. */
     private Optional<Step> stopAgents() {
         return awaitPause()
-                .or(
-                        () ->
-                                on(
-                                        node -> node.agent() == Agent.PAUSED,
-                                        Action.STOP_AGENTS,
-                                        "stopping Patroni on "));
+                .or(() ->
+                        on(
+                                node -> node.agent() == Agent.PAUSED,
+                                Action.STOP_AGENTS,
+                                "stopping Patroni on "));
     }
 
     private Optional<Step> resetSettings(Predicate<Node> wanted) {
@@ -208,12 +202,11 @@ final class MigrationPlan {
         return state.nodes().stream()
                 .filter(node -> !node.up())
                 .findFirst()
-                .map(
-                        node ->
-                                step(
-                                        Action.WAIT,
-                                        "waiting for PostgreSQL on %s (%s)"
-                                                .formatted(node.name(), node.error())));
+                .map(node ->
+                        step(
+                                Action.WAIT,
+                                "waiting for PostgreSQL on %s (%s)"
+                                        .formatted(node.name(), node.error())));
     }
 
     private Optional<Step> on(Predicate<Node> filter, Action action, String text) {

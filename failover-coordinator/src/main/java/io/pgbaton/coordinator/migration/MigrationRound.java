@@ -104,11 +104,10 @@ final class MigrationRound {
         List<String> names =
                 streaming.spec().nodes().stream()
                         .map(ClusterSpec.Node::name)
-                        .filter(
-                                name ->
-                                        !cleanup
-                                                || active.nodes().isEmpty()
-                                                || active.node(name).isPresent())
+                        .filter(name ->
+                                !cleanup
+                                        || active.nodes().isEmpty()
+                                        || active.node(name).isPresent())
                         .toList();
         return new MigrationState(
                 migration.phase(),
@@ -148,10 +147,9 @@ final class MigrationRound {
                 .filter(name -> streaming.spec().node(name).isEmpty())
                 .findFirst()
                 .map(name -> "Patroni's member " + name + " is not in the cluster file")
-                .or(
-                        () ->
-                                RunningOperations.find(stored, decider.clock().instant()).stream()
-                                        .findFirst());
+                .or(() ->
+                        RunningOperations.find(stored, decider.clock().instant()).stream()
+                                .findFirst());
     }
 
     /**

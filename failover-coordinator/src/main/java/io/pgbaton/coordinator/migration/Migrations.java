@@ -100,9 +100,8 @@ public final class Migrations implements AutoCloseable {
                 .migration()
                 .current()
                 .map(Migration::phase)
-                .filter(
-                        phase ->
-                                phase != Migration.Phase.GUARDED && phase.engine() == spec.engine())
+                .filter(phase ->
+                        phase != Migration.Phase.GUARDED && phase.engine() == spec.engine())
                 .isPresent();
     }
 

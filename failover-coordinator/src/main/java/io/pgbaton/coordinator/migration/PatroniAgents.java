@@ -114,10 +114,9 @@ final class PatroniAgents {
                                 new HostCommand(command, node, permitted)
                                         .run()
                                         .failureReason()
-                                        .map(
-                                                why ->
-                                                        "; spec.patroni.%s for %s failed (%s), so %1$s that agent manually"
-                                                                .formatted(verb, node.name(), why))
+                                        .map(why ->
+                                                "; spec.patroni.%s for %s failed (%s), so %1$s that agent manually"
+                                                        .formatted(verb, node.name(), why))
                                         .orElse(""));
                     } finally {
                         if (verb.equals("stop")) {

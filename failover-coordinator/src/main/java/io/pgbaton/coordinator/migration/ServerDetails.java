@@ -33,17 +33,17 @@ record ServerDetails(
 
     private static final String QUERY =
             """
-    select current_setting('server_version_num') as version,
-           pg_is_in_recovery() and not exists (select from pg_stat_wal_receiver where status = 'streaming') as detached,
-           current_setting('max_replication_slots')::int
-             - (select count(*) from pg_replication_slots where slot_name !~ '^pgbaton_[0-9]+_') as free_slots,
-           exists (select from pg_file_settings
-                    where name = 'synchronous_standby_names' and sourcefile like '%/postgresql.auto.conf') as overrides_sync,
-           current_setting('config_file') as config_file,
-           (select string_agg(distinct sourcefile, chr(10)) from pg_file_settings) as loaded_files,
-           current_setting('archive_command') as archive_command,
-           current_setting('shared_preload_libraries') as libraries
-    """;
+            select current_setting('server_version_num') as version,
+                   pg_is_in_recovery() and not exists (select from pg_stat_wal_receiver where status = 'streaming') as detached,
+                   current_setting('max_replication_slots')::int
+                     - (select count(*) from pg_replication_slots where slot_name !~ '^pgbaton_[0-9]+_') as free_slots,
+                   exists (select from pg_file_settings
+                            where name = 'synchronous_standby_names' and sourcefile like '%/postgresql.auto.conf') as overrides_sync,
+                   current_setting('config_file') as config_file,
+                   (select string_agg(distinct sourcefile, chr(10)) from pg_file_settings) as loaded_files,
+                   current_setting('archive_command') as archive_command,
+                   current_setting('shared_preload_libraries') as libraries
+            """;
 
     static ServerDetails read(NodeDialer dialer, ClusterSpec spec, ClusterSpec.Node node)
             throws NodeException {

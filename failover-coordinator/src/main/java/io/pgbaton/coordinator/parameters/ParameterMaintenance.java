@@ -94,11 +94,10 @@ public final class ParameterMaintenance {
     private void publish(ParameterReport report) {
         Optional<ParameterReport> wanted =
                 Optional.of(report)
-                        .filter(
-                                r ->
-                                        !r.declared().isEmpty()
-                                                || !r.nodes().stream()
-                                                        .allMatch(ParameterReport.Node::matches));
+                        .filter(r ->
+                                !r.declared().isEmpty()
+                                        || !r.nodes().stream()
+                                                .allMatch(ParameterReport.Node::matches));
         Alert alert = Alert.ofCluster(context, AlertKind.PARAMETER_DRIFT);
         List<String> drift = report.driftLines();
         if (drift.isEmpty()) {

@@ -57,11 +57,10 @@ record ParameterPlan(
     /** Returns whether a removed parameter is reset only by the next plan. */
     boolean needsAnotherPass() {
         return record.entries().entrySet().stream()
-                .anyMatch(
-                        entry ->
-                                entry.getValue().value() == null
-                                        && writes.getOrDefault(entry.getKey(), Optional.empty())
-                                                .isPresent());
+                .anyMatch(entry ->
+                        entry.getValue().value() == null
+                                && writes.getOrDefault(entry.getKey(), Optional.empty())
+                                        .isPresent());
     }
 
     private void declare(

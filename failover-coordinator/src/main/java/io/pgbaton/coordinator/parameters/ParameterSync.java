@@ -59,14 +59,13 @@ final class ParameterSync {
                 lines.put(node.name(), unknown(node.name(), e));
             }
         }
-        read.forEach(
-                (node, found) -> {
-                    try {
-                        lines.put(node, sync(node, found));
-                    } catch (NodeException e) {
-                        lines.put(node, unknown(node, e));
-                    }
-                });
+        read.forEach((node, found) -> {
+            try {
+                lines.put(node, sync(node, found));
+            } catch (NodeException e) {
+                lines.put(node, unknown(node, e));
+            }
+        });
         return settled
                 ? Optional.of(new ParameterReport(declared, List.copyOf(lines.values())))
                 : Optional.empty();
@@ -81,12 +80,11 @@ final class ParameterSync {
         if (onHold) {
             plan.writes()
                     .keySet()
-                    .forEach(
-                            name ->
-                                    drift.putIfAbsent(
-                                            name,
-                                            name
-                                                    + " differs from spec.parameters, and is not changed until pgbaton release"));
+                    .forEach(name ->
+                            drift.putIfAbsent(
+                                    name,
+                                    name
+                                            + " differs from spec.parameters, and is not changed until pgbaton release"));
         } else if (!plan.isDoneOn(found)) {
             Optional<ControlSession> opened = access.openControlIfFree(node);
             settled &= opened.isPresent() && !plan.needsAnotherPass();
@@ -99,12 +97,11 @@ final class ParameterSync {
         }
         List<String> pending = new ArrayList<>();
         new TreeMap<>(now.byName())
-                .forEach(
-                        (name, state) -> {
-                            if (state.pending()) {
-                                pending.add(name);
-                            }
-                        });
+                .forEach((name, state) -> {
+                    if (state.pending()) {
+                        pending.add(name);
+                    }
+                });
         return new ParameterReport.Node(node, pending, drift, null);
     }
 
@@ -164,15 +161,12 @@ final class ParameterSync {
     /** Uses escape strings, whose meaning does not depend on standard_conforming_strings. */
     private static String statement(String name, Optional<String> value) {
         String quoted = '"' + name.replace("\"", "\"\"").replace(".", "\".\"") + '"';
-        return value.map(
-                        text ->
-                                Parameters.arguments(name, text).stream()
-                                        .map(item -> "E" + Sql.literal(item.replace("\\", "\\\\")))
-                                        .collect(
-                                                Collectors.joining(
-                                                        ", ",
-                                                        "alter system set " + quoted + " = ",
-                                                        "")))
+        return value.map(text ->
+                        Parameters.arguments(name, text).stream()
+                                .map(item -> "E" + Sql.literal(item.replace("\\", "\\\\")))
+                                .collect(
+                                        Collectors.joining(
+                                                ", ", "alter system set " + quoted + " = ", "")))
                 .orElse("alter system reset " + quoted);
     }
 

@@ -68,12 +68,11 @@ final class PatroniDrain {
         Map<String, PoolReachability> seen = decider.pools().reachabilityByPool();
         return context.spec().pools().stream()
                 .filter(pool -> pools.contains(pool.name()))
-                .allMatch(
-                        pool -> {
-                            PoolReachability reachability = seen.get(pool.name());
-                            return reachability != null
-                                    && reachability.paused().containsAll(pool.databases());
-                        });
+                .allMatch(pool -> {
+                    PoolReachability reachability = seen.get(pool.name());
+                    return reachability != null
+                            && reachability.paused().containsAll(pool.databases());
+                });
     }
 
     private ClientTransactions transactions(NodeAddress leader) {

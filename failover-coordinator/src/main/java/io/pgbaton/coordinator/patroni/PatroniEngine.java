@@ -333,10 +333,8 @@ public final class PatroniEngine implements Engine {
         Instant now = context.clock().instant();
         return !switchovers.isInProgress(open)
                 && patroni.currentState()
-                        .filter(
-                                state ->
-                                        StayingPrimary.canResumeClients(
-                                                open, state, judgement, now))
+                        .filter(state ->
+                                StayingPrimary.canResumeClients(open, state, judgement, now))
                         .isPresent();
     }
 

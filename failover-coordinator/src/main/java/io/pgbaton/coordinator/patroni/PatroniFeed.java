@@ -75,10 +75,9 @@ public final class PatroniFeed implements AutoCloseable {
      */
     public Optional<String> accessError() {
         return Optional.ofNullable(cache.accessDenial())
-                .map(
-                        why ->
-                                "etcd denies pgbaton read access to Patroni's keys (%s): run etcdctl role grant-permission ROLE --prefix=true read %s"
-                                        .formatted(why, prefix));
+                .map(why ->
+                        "etcd denies pgbaton read access to Patroni's keys (%s): run etcdctl role grant-permission ROLE --prefix=true read %s"
+                                .formatted(why, prefix));
     }
 
     /** Returns a message saying that Patroni has no leader under this prefix, with the remedy. */

@@ -24,12 +24,11 @@ final class PatroniSuccession {
         }
         List<String> able =
                 patroni.members().keySet().stream()
-                        .filter(
-                                member ->
-                                        eligibility(patroni, member, primary)
-                                                .requireSeenAsStandby(evidence)
-                                                .objection()
-                                                .isEmpty())
+                        .filter(member ->
+                                eligibility(patroni, member, primary)
+                                        .requireSeenAsStandby(evidence)
+                                        .objection()
+                                        .isEmpty())
                         .toList();
         return able.isEmpty()
                 ? new Forecast.Succession.NoSuccessor(

@@ -166,9 +166,8 @@ final class PatroniSwitchovers {
                     CompletableFuture.supplyAsync(
                             () -> api.switchover(leader.api(), declared.api(), from, to),
                             BACKGROUND);
-            asked.thenAccept(
-                    answer ->
-                            LOG.infof("Patroni's response to the switchover request: %s", answer));
+            asked.thenAccept(answer ->
+                    LOG.infof("Patroni's response to the switchover request: %s", answer));
         }
     }
 

@@ -27,7 +27,8 @@ public final class WriteProof implements AutoCloseable {
             """
             select case when not pg_is_in_recovery()
                          and current_setting('default_transaction_read_only') = 'off'
-                        then pg_walfile_name(pg_current_wal_insert_lsn()) end""";
+                        then pg_walfile_name(pg_current_wal_insert_lsn()) end\
+            """;
 
     /** The result of asking a node whether it accepts writes. */
     public sealed interface Answer {

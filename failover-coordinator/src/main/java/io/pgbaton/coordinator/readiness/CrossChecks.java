@@ -78,11 +78,9 @@ final class CrossChecks {
                                                                 source,
                                                                 targets(nodes, source, primary))
                                                         : earlier.attempts().stream()
-                                                                .filter(
-                                                                        attempt ->
-                                                                                attempt.from()
-                                                                                        .equals(
-                                                                                                source))
+                                                                .filter(attempt ->
+                                                                        attempt.from()
+                                                                                .equals(source))
                                                                 .toList()))
                         .flatMap(List::stream)
                         .toList());
@@ -95,11 +93,10 @@ final class CrossChecks {
     private List<String> targets(List<String> nodes, String source, String primary) {
         List<String> targets = new ArrayList<>(nodes);
         Collections.rotate(targets, -nodes.indexOf(source));
-        targets.removeIf(
-                node ->
-                        node.equals(source)
-                                || (spec.isRemote(node) && spec.isRemote(source))
-                                || !(node.equals(primary) || spec.nodeOrThrow(node).promotable()));
+        targets.removeIf(node ->
+                node.equals(source)
+                        || (spec.isRemote(node) && spec.isRemote(source))
+                        || !(node.equals(primary) || spec.nodeOrThrow(node).promotable()));
         return targets;
     }
 

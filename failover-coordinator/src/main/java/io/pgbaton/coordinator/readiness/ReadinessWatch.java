@@ -257,13 +257,12 @@ public final class ReadinessWatch {
         Map<String, NodeFitness> nodes = new TreeMap<>();
         List<ReadinessFinding> tried = new ArrayList<>();
         new TreeMap<>(seen)
-                .forEach(
-                        (name, now) -> {
-                            if (now.fitness() != null) {
-                                nodes.put(name, now.fitness());
-                            }
-                            tried.addAll(now.tried());
-                        });
+                .forEach((name, now) -> {
+                    if (now.fitness() != null) {
+                        nodes.put(name, now.fitness());
+                    }
+                    tried.addAll(now.tried());
+                });
         ReplicationLogins logins =
                 crossChecks.testReplicationLogins(
                         answering.keySet(), tested, primary, last.logins());

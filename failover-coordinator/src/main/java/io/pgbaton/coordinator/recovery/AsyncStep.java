@@ -27,14 +27,13 @@ public final class AsyncStep<T> implements AutoCloseable {
         AsyncStep<T> step = new AsyncStep<>();
         Thread.ofVirtual()
                 .name(name)
-                .start(
-                        () -> {
-                            try {
-                                step.result.complete(work.run());
-                            } catch (NodeException | RuntimeException | Error e) {
-                                step.result.completeExceptionally(e);
-                            }
-                        });
+                .start(() -> {
+                    try {
+                        step.result.complete(work.run());
+                    } catch (NodeException | RuntimeException | Error e) {
+                        step.result.completeExceptionally(e);
+                    }
+                });
         return step;
     }
 
@@ -60,11 +59,10 @@ public final class AsyncStep<T> implements AutoCloseable {
 
     @Override
     public void close() {
-        result.thenAccept(
-                made -> {
-                    if (made instanceof ControlSession session) {
-                        session.close();
-                    }
-                });
+        result.thenAccept(made -> {
+            if (made instanceof ControlSession session) {
+                session.close();
+            }
+        });
     }
 }

@@ -78,13 +78,11 @@ public final class FollowerRepair {
     private ControlSession openPrimarySession(String primary, String node) throws NodeException {
         return access.spec().isRemote(node)
                 ? access.openControlIfFree(primary)
-                        .orElseThrow(
-                                () ->
-                                        new NodeException(
-                                                NodeException.Kind.REJECTED,
-                                                null,
-                                                "another session holds the control lock on "
-                                                        + primary))
+                        .orElseThrow(() ->
+                                new NodeException(
+                                        NodeException.Kind.REJECTED,
+                                        null,
+                                        "another session holds the control lock on " + primary))
                 : access.openControl(primary);
     }
 }

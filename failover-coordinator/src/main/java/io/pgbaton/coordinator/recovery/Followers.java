@@ -217,22 +217,21 @@ final class Followers {
     private static Thread start(String node, Result result, Work work) {
         return Thread.ofVirtual()
                 .name("repoint-" + node)
-                .start(
-                        () -> {
-                            try {
-                                NotRepointed objection = work.run();
-                                if (objection == null) {
-                                    result.following().add(node);
-                                    return;
-                                }
-                                result.against().put(node, objection.why());
-                                if (objection.diverged()) {
-                                    result.diverged().add(node);
-                                }
-                            } catch (NodeException | NotRevoked | RuntimeException e) {
-                                result.against().put(node, Failures.reason(e, LOG));
-                            }
-                        });
+                .start(() -> {
+                    try {
+                        NotRepointed objection = work.run();
+                        if (objection == null) {
+                            result.following().add(node);
+                            return;
+                        }
+                        result.against().put(node, objection.why());
+                        if (objection.diverged()) {
+                            result.diverged().add(node);
+                        }
+                    } catch (NodeException | NotRevoked | RuntimeException e) {
+                        result.against().put(node, Failures.reason(e, LOG));
+                    }
+                });
     }
 
     private static void join(Thread thread) {

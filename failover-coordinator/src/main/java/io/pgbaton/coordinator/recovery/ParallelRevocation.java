@@ -98,11 +98,10 @@ public final class ParallelRevocation implements AutoCloseable {
         asked.put(node, new CompletableFuture<>());
         Thread.ofVirtual()
                 .name("revoke-" + node)
-                .start(
-                        () -> {
-                            before.run();
-                            deliver(access, node, true);
-                        });
+                .start(() -> {
+                    before.run();
+                    deliver(access, node, true);
+                });
     }
 
     /**

@@ -87,13 +87,12 @@ final class Promotion {
         int[] timeline = new int[1];
         boolean switched =
                 Poll.within(access.timing().promote())
-                        .until(
-                                () -> {
-                                    if (readState(control) instanceof State.Writable(int now)) {
-                                        timeline[0] = now;
-                                    }
-                                    return timeline[0] > fork.timeline();
-                                });
+                        .until(() -> {
+                            if (readState(control) instanceof State.Writable(int now)) {
+                                timeline[0] = now;
+                            }
+                            return timeline[0] > fork.timeline();
+                        });
         return switched ? OptionalInt.of(timeline[0]) : OptionalInt.empty();
     }
 

@@ -134,11 +134,10 @@ public final class Readoption {
             Map<String, String> against,
             List<Journal.Candidate> candidates) {
         Map<String, String> nodes = new TreeMap<>(against);
-        candidates.forEach(
-                candidate ->
-                        nodes.put(
-                                candidate.node(),
-                                "was chosen as a candidate earlier and may have acknowledged commits, but is unavailable"));
+        candidates.forEach(candidate ->
+                nodes.put(
+                        candidate.node(),
+                        "was chosen as a candidate earlier and may have acknowledged commits, but is unavailable"));
         return open(
                 journal,
                 veto,
@@ -207,11 +206,10 @@ public final class Readoption {
                                                         journal.epoch(),
                                                         node ->
                                                                 revoked.stream()
-                                                                        .anyMatch(
-                                                                                one ->
-                                                                                        one.node()
-                                                                                                .equals(
-                                                                                                        node))),
+                                                                        .anyMatch(one ->
+                                                                                one.node()
+                                                                                        .equals(
+                                                                                                node))),
                                                 newest.fork()),
                                         Recovery.restoreCommands(List.copyOf(revoked))));
         context.publishAdvanced(

@@ -271,12 +271,11 @@ public final class Revocation {
         boolean[] delayed = new boolean[1];
         boolean ended =
                 advanceHandshake(control, now)
-                        || poll.until(
-                                () -> {
-                                    Rows state = state(control);
-                                    delayed[0] = waitsForDelay(state);
-                                    return delayed[0] || advanceHandshake(control, state);
-                                });
+                        || poll.until(() -> {
+                            Rows state = state(control);
+                            delayed[0] = waitsForDelay(state);
+                            return delayed[0] || advanceHandshake(control, state);
+                        });
         if (!ended) {
             throw new NotRevoked(WOULD_NOT_PAUSE);
         }
@@ -369,20 +368,19 @@ public final class Revocation {
         boolean[] delayed = new boolean[1];
         control.reload();
         boolean drained =
-                poll.until(
-                        () -> {
-                            Rows state = control.execute(REPLAY);
-                            String waits = state.get(0, "waits");
-                            ReplayBlockers.terminate(control, waits);
-                            long now = System.nanoTime();
-                            boolean parks = waits != null && PARKED.contains(waits);
-                            if (!parks || parkedSince[0] == 0) {
-                                parkedSince[0] = now;
-                            }
-                            boolean parked = parks && now - parkedSince[0] > PARKED_FOR.toNanos();
-                            delayed[0] = waitsForDelay(state);
-                            return delayed[0] || parked || hasReplayedAll(state);
-                        });
+                poll.until(() -> {
+                    Rows state = control.execute(REPLAY);
+                    String waits = state.get(0, "waits");
+                    ReplayBlockers.terminate(control, waits);
+                    long now = System.nanoTime();
+                    boolean parks = waits != null && PARKED.contains(waits);
+                    if (!parks || parkedSince[0] == 0) {
+                        parkedSince[0] = now;
+                    }
+                    boolean parked = parks && now - parkedSince[0] > PARKED_FOR.toNanos();
+                    delayed[0] = waitsForDelay(state);
+                    return delayed[0] || parked || hasReplayedAll(state);
+                });
         if (delayed[0]) {
             throw flagAsHeld(control, files, true, false);
         }

@@ -59,18 +59,13 @@ public final class SiteTaking {
         Journal journal =
                 journalStore
                         .openJournal()
-                        .filter(
-                                open ->
-                                        open.awaitingBaton()
-                                                && open.epoch().compareTo(baton.epoch()) > 0)
+                        .filter(open ->
+                                open.awaitingBaton() && open.epoch().compareTo(baton.epoch()) > 0)
                         .map(journalStore::takeOver)
-                        .orElseGet(
-                                () ->
-                                        openWaitingJournal(
-                                                baton.epoch(),
-                                                "site "
-                                                        + sites.other()
-                                                        + " has handed over to this site"));
+                        .orElseGet(() ->
+                                openWaitingJournal(
+                                        baton.epoch(),
+                                        "site " + sites.other() + " has handed over to this site"));
         String there =
                 "select pg_is_in_recovery() and exists (select from pgbaton.site where epoch = %s and site = %s)"
                         .formatted(baton.epoch(), Sql.literal(baton.site()));

@@ -60,14 +60,13 @@ public final class StorageCheck {
         nodes.forEach(
                 node -> tries.put(node, AsyncStep.start("room-" + node, () -> writePromise(node))));
         SortedMap<String, String> against = new TreeMap<>();
-        tries.forEach(
-                (node, storing) -> {
-                    try {
-                        storing.join();
-                    } catch (NodeException | RuntimeException e) {
-                        against.put(node, Failures.reason(e, LOG));
-                    }
-                });
+        tries.forEach((node, storing) -> {
+            try {
+                storing.join();
+            } catch (NodeException | RuntimeException e) {
+                against.put(node, Failures.reason(e, LOG));
+            }
+        });
         return against;
     }
 

@@ -52,10 +52,8 @@ public final class WaitProof {
         primary.set("synchronous_standby_names", StandbyNames.UNSATISFIABLE.value());
         primary.reload();
         Poll poll = Poll.within(access.timing().step());
-        return poll.until(
-                        () ->
-                                access.hasLoaded(
-                                        primary.address().node(), StandbyNames.UNSATISFIABLE))
+        return poll.until(() ->
+                access.hasLoaded(primary.address().node(), StandbyNames.UNSATISFIABLE))
                 && poll.until(() -> verifyCommitWaits(primary));
     }
 
@@ -70,17 +68,16 @@ public final class WaitProof {
         try {
             Thread.ofVirtual()
                     .name("wait-proof")
-                    .start(
-                            () -> {
-                                try {
-                                    probe.query(COMMIT, bound);
-                                } catch (NodeException e) {
-                                    // Expected: the session is aborted below, once the commit
-                                    // has been seen waiting.
-                                } finally {
-                                    returned.set(true);
-                                }
-                            });
+                    .start(() -> {
+                        try {
+                            probe.query(COMMIT, bound);
+                        } catch (NodeException e) {
+                            // Expected: the session is aborted below, once the commit
+                            // has been seen waiting.
+                        } finally {
+                            returned.set(true);
+                        }
+                    });
             String seen =
                     "select exists (select from pg_stat_activity where wait_event = 'SyncRep'"
                             + " and pid = "
@@ -88,12 +85,11 @@ public final class WaitProof {
                             + ")";
             boolean[] waiting = new boolean[1];
             Poll.within(bound)
-                    .until(
-                            () -> {
-                                boolean over = returned.get();
-                                waiting[0] = primary.execute(seen).isTrue();
-                                return waiting[0] || over;
-                            });
+                    .until(() -> {
+                        boolean over = returned.get();
+                        waiting[0] = primary.execute(seen).isTrue();
+                        return waiting[0] || over;
+                    });
             return waiting[0];
         } finally {
             probe.abort();

@@ -114,10 +114,8 @@ public final class InPlaceRestores {
         return journalStore
                 .requests()
                 .restoration()
-                .filter(
-                        restoration ->
-                                !restoration.hasEnded()
-                                        || !nodesWithRestoredData(restoration).isEmpty());
+                .filter(restoration ->
+                        !restoration.hasEnded() || !nodesWithRestoredData(restoration).isEmpty());
     }
 
     /**
@@ -241,14 +239,13 @@ public final class InPlaceRestores {
         }
         Thread.ofVirtual()
                 .name("restore-" + node.name())
-                .start(
-                        () -> {
-                            Optional<String> problem = context.restart().run(node);
-                            LOG.infof(
-                                    "node restart for in-place restore ended node=%s error=%s",
-                                    node.name(), problem.orElse("none"));
-                            problem.ifPresent(why -> problems.put(node.name(), why));
-                        });
+                .start(() -> {
+                    Optional<String> problem = context.restart().run(node);
+                    LOG.infof(
+                            "node restart for in-place restore ended node=%s error=%s",
+                            node.name(), problem.orElse("none"));
+                    problem.ifPresent(why -> problems.put(node.name(), why));
+                });
     }
 
     private void alert(String node, String why) {

@@ -137,10 +137,9 @@ public final class PolicySwitchovers {
                 .holdInForce(now())
                 .flatMap(hold -> against(hold.describe()))
                 .or(() -> last.flatMap(this::tooSoonObjection))
-                .or(
-                        () ->
-                                fleet.exceeded(new FleetLedger.Entry(context.spec().name(), now()))
-                                        .flatMap(PolicySwitchovers::against));
+                .or(() ->
+                        fleet.exceeded(new FleetLedger.Entry(context.spec().name(), now()))
+                                .flatMap(PolicySwitchovers::against));
     }
 
     /**

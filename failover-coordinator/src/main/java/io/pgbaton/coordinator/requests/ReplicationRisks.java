@@ -43,7 +43,8 @@ record ReplicationRisks(
             """
             select r.application_name as name, coalesce(host(r.client_addr), 'the local socket') as address
               from pg_stat_replication r join pg_stat_activity a using (pid)
-             where r.replay_lsn is not null and a.datid is null order by 1, 2""";
+             where r.replay_lsn is not null and a.datid is null order by 1, 2\
+            """;
 
     /** Queries the primary. */
     static ReplicationRisks read(
@@ -77,12 +78,9 @@ record ReplicationRisks(
         List<String> unknown =
                 IntStream.range(0, names.size())
                         .filter(row -> !declared.contains(names.get(row)))
-                        .mapToObj(
-                                row ->
-                                        "\"%s\" from %s"
-                                                .formatted(
-                                                        names.get(row),
-                                                        standbys.get(row, "address")))
+                        .mapToObj(row ->
+                                "\"%s\" from %s"
+                                        .formatted(names.get(row), standbys.get(row, "address")))
                         .toList();
         long renamed =
                 declared.stream()

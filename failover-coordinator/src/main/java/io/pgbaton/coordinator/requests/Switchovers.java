@@ -337,11 +337,8 @@ final class Switchovers {
                 context.spec().nodes().stream()
                         .filter(ClusterSpec.Node::promotable)
                         .map(ClusterSpec.Node::name)
-                        .filter(
-                                node ->
-                                        evidence.state(node)
-                                                .filter(NodeState::replayPaused)
-                                                .isPresent())
+                        .filter(node ->
+                                evidence.state(node).filter(NodeState::replayPaused).isPresent())
                         .collect(Collectors.joining(", "));
         return paused.isEmpty()
                 ? report

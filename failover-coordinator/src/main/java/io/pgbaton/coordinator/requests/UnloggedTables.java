@@ -29,7 +29,8 @@ record UnloggedTables(RecoveryContext context, String primary) {
             """
             select pg_catalog.format('%I.%I.%I', pg_catalog.current_database(), n.nspname, c.relname)
               from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace
-             where c.relpersistence = 'u' and c.relkind = 'r' order by 1""";
+             where c.relpersistence = 'u' and c.relkind = 'r' order by 1\
+            """;
 
     /** The tables of one database; empty if it could not be read. */
     private record Found(String database, Optional<List<String>> tables) {}
@@ -57,12 +58,10 @@ record UnloggedTables(RecoveryContext context, String primary) {
                                                 System.nanoTime() - deadline < 0
                                                         ? query(database, TABLES)
                                                         : Optional.empty())))
-                .forEach(
-                        found ->
-                                found.tables()
-                                        .ifPresentOrElse(
-                                                tables::addAll,
-                                                () -> unchecked.add(found.database())));
+                .forEach(found ->
+                        found.tables()
+                                .ifPresentOrElse(
+                                        tables::addAll, () -> unchecked.add(found.database())));
         List<String> notes = new ArrayList<>();
         if (!tables.isEmpty()) {
             notes.add(

@@ -45,14 +45,13 @@ final class DivergedNodes {
      */
     void forgetOutdated(Epoch epoch, Function<String, Optional<Lsn>> replayed) {
         nodes.entrySet()
-                .removeIf(
-                        node -> {
-                            Divergence found = node.getValue();
-                            return !found.epoch().equals(epoch)
-                                    || !replayed.apply(node.getKey())
-                                            .orElse(found.replayed())
-                                            .equals(found.replayed());
-                        });
+                .removeIf(node -> {
+                    Divergence found = node.getValue();
+                    return !found.epoch().equals(epoch)
+                            || !replayed.apply(node.getKey())
+                                    .orElse(found.replayed())
+                                    .equals(found.replayed());
+                });
     }
 
     /** Returns whether to try to repoint a node that does not follow the primary. */

@@ -103,15 +103,14 @@ final class NodePoller implements AutoCloseable {
                         .collect(Collectors.toSet());
         boolean homeAsked = spec.nodes().stream().noneMatch(node -> unasked.contains(node.name()));
         Map<String, SiteNodeState> states = new HashMap<>();
-        answers.forEach(
-                (node, answer) -> {
-                    if (systems.isEmpty() ? homeAsked : systems.contains(answer.state().system())) {
-                        promised.merge(node, answer.state().promise(), Promise::max);
-                        if (now - answer.nanos() < COUNTS.toNanos()) {
-                            states.put(node, answer.state());
-                        }
-                    }
-                });
+        answers.forEach((node, answer) -> {
+            if (systems.isEmpty() ? homeAsked : systems.contains(answer.state().system())) {
+                promised.merge(node, answer.state().promise(), Promise::max);
+                if (now - answer.nanos() < COUNTS.toNanos()) {
+                    states.put(node, answer.state());
+                }
+            }
+        });
         return new SiteSnapshot(spec, states, refusing, unasked, promised);
     }
 

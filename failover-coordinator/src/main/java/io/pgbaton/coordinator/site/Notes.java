@@ -24,7 +24,8 @@ final class Notes {
             """
             set synchronous_commit = local; set client_min_messages = warning;
             create table if not exists pgbaton.site (epoch bigint primary key, site text not null);
-            create table if not exists pgbaton.site_note (kind text primary key, note text not null)""";
+            create table if not exists pgbaton.site_note (kind text primary key, note text not null)\
+            """;
 
     private static final Logger LOG = Logger.getLogger(Notes.class);
     private static final Map<String, Class<? extends SiteNote>> KINDS =

@@ -89,18 +89,17 @@ final class OwnRestarts {
         if (!timers.claimIfDue(node, Timers.FOREVER)) {
             return;
         }
-        background.execute(
-                () -> {
-                    try {
-                        Optional<String> problem = attempt.get();
-                        LOG.infof(
-                                "restart attempted because the node %s node=%s error=%s",
-                                reason, node, problem.orElse("none"));
-                        problem.ifPresent(why -> alert(node, reason, why, option));
-                    } finally {
-                        timers.postpone(node, RETRY_INTERVAL);
-                    }
-                });
+        background.execute(() -> {
+            try {
+                Optional<String> problem = attempt.get();
+                LOG.infof(
+                        "restart attempted because the node %s node=%s error=%s",
+                        reason, node, problem.orElse("none"));
+                problem.ifPresent(why -> alert(node, reason, why, option));
+            } finally {
+                timers.postpone(node, RETRY_INTERVAL);
+            }
+        });
     }
 
     private void alert(String node, String reason, String why, String option) {

@@ -130,10 +130,9 @@ final class SiteAlerts {
         Optional<SiteNodeState> primary = snapshot.of(topology.primary());
         if (role == SiteReport.Role.SERVES) {
             return primary.flatMap(state -> state.note(SiteNote.Takeover.class))
-                    .filter(
-                            note ->
-                                    note.site().equals(site.sites().other())
-                                            && !snapshot.remoteNodes().isEmpty())
+                    .filter(note ->
+                            note.site().equals(site.sites().other())
+                                    && !snapshot.remoteNodes().isEmpty())
                     .map(note -> note.readiness().asOf(site.now()))
                     .orElseGet(() -> TakeoverReadiness.unreported(site.now()));
         }

@@ -98,38 +98,34 @@ final class StandbySiteDuties {
         Function<SiteSnapshot, Optional<SiteNote.Serving>> sealed =
                 snapshot ->
                         snapshot.otherSiteNote()
-                                .filter(
-                                        note ->
-                                                note.topology()
-                                                                .epoch()
-                                                                .compareTo(roleInputs.ownEpoch())
-                                                        > 0);
+                                .filter(note ->
+                                        note.topology().epoch().compareTo(roleInputs.ownEpoch())
+                                                > 0);
         sealed.apply(
                         site.poller()
                                 .await(
                                         snapshot -> sealed.apply(snapshot).isPresent(),
                                         POLL_INTERVAL))
-                .ifPresent(
-                        note -> {
-                            site.journalStore().load();
-                            SiteRecord record = siteStore.record().orElse(SiteRecord.NONE);
-                            // This site's etcd may be empty and its nodes down. Then only the
-                            // other site's note shows that this site was once active.
-                            if (note.left() != null || !roleInputs.ownEpoch().equals(Epoch.NONE)) {
-                                record =
-                                        record.withBranchPoint(
-                                                site.spec().nodes().stream()
-                                                        .map(ClusterSpec.Node::name)
-                                                        .toList(),
-                                                divergence(roleInputs, note));
-                            }
-                            LOG.warnf(
-                                    "now the standby site, following site=%s epoch=%s",
-                                    site.sites().other(), note.topology().epoch());
-                            siteStore.adoptOtherSitesTopology(
-                                    note.topology(), record.witnessedBy(Map.of()));
-                            site.recovery().publishTopology(note.topology());
-                        });
+                .ifPresent(note -> {
+                    site.journalStore().load();
+                    SiteRecord record = siteStore.record().orElse(SiteRecord.NONE);
+                    // This site's etcd may be empty and its nodes down. Then only the
+                    // other site's note shows that this site was once active.
+                    if (note.left() != null || !roleInputs.ownEpoch().equals(Epoch.NONE)) {
+                        record =
+                                record.withBranchPoint(
+                                        site.spec().nodes().stream()
+                                                .map(ClusterSpec.Node::name)
+                                                .toList(),
+                                        divergence(roleInputs, note));
+                    }
+                    LOG.warnf(
+                            "now the standby site, following site=%s epoch=%s",
+                            site.sites().other(), note.topology().epoch());
+                    siteStore.adoptOtherSitesTopology(
+                            note.topology(), record.witnessedBy(Map.of()));
+                    site.recovery().publishTopology(note.topology());
+                });
     }
 
     /**
@@ -148,9 +144,8 @@ final class StandbySiteDuties {
     void runRound(Topology followed, SiteSnapshot snapshot) {
         Optional<SiteNote.Serving> note =
                 snapshot.otherSiteNote()
-                        .filter(
-                                theirs ->
-                                        theirs.topology().epoch().compareTo(followed.epoch()) >= 0);
+                        .filter(theirs ->
+                                theirs.topology().epoch().compareTo(followed.epoch()) >= 0);
         Topology topology = note.map(SiteNote.Serving::topology).orElse(followed);
         SiteStore siteStore = site.journalStore().site();
         boolean later = topology.epoch().compareTo(followed.epoch()) > 0;
@@ -166,32 +161,27 @@ final class StandbySiteDuties {
         Set<String> following = snapshot.nodesSharingHistory(topology);
 
         note.map(snapshot::stillDiverged)
-                .ifPresent(
-                        diverged -> {
-                            siteStore.record(record -> record.withAstray(diverged));
-                            // Restart nodes only while the remote primary responds: a restarted
-                            // node needs it, and cannot take over in the meantime.
-                            if (snapshot.of(topology.primary()).isPresent()) {
-                                diverged.forEach(
-                                        (node, repair) ->
-                                                snapshot.of(node)
-                                                        .ifPresent(
-                                                                state ->
-                                                                        restarts.restartDiverged(
-                                                                                node, repair)));
-                            }
-                        });
+                .ifPresent(diverged -> {
+                    siteStore.record(record -> record.withAstray(diverged));
+                    // Restart nodes only while the remote primary responds: a restarted
+                    // node needs it, and cannot take over in the meantime.
+                    if (snapshot.of(topology.primary()).isPresent()) {
+                        diverged.forEach((node, repair) ->
+                                snapshot.of(node)
+                                        .ifPresent(
+                                                state -> restarts.restartDiverged(node, repair)));
+                    }
+                });
         stopWrites(snapshot);
-        following.forEach(
-                node ->
-                        site.runInBackground(
-                                "release " + node,
-                                SLOT_CHECK_INTERVAL,
-                                () -> {
-                                    try (Session session = site.poller().open(node)) {
-                                        SiteSlots.dropOldSlots(session, topology.epoch());
-                                    }
-                                }));
+        following.forEach(node ->
+                site.runInBackground(
+                        "release " + node,
+                        SLOT_CHECK_INTERVAL,
+                        () -> {
+                            try (Session session = site.poller().open(node)) {
+                                SiteSlots.dropOldSlots(session, topology.epoch());
+                            }
+                        }));
         if (site.journalStore().openJournal().isEmpty()) {
             componentWatch.check(topology);
             // The remote decider's token is unknown here, and setting parameters raises no promise.
@@ -216,20 +206,17 @@ final class StandbySiteDuties {
      */
     private void stopWrites(SiteSnapshot snapshot) {
         snapshot.localNodes()
-                .forEach(
-                        (node, state) -> {
-                            if (state.acceptsWrites()) {
-                                site.runInBackground(
-                                        "fence " + node,
-                                        RETRY_INTERVAL,
-                                        () ->
-                                                new SqlFence(
-                                                                site.recovery()
-                                                                        .access(state.promise()))
-                                                        .fence(node, site.tasks()::shouldContinue));
-                            } else if (!state.standby()) {
-                                restarts.restartFenced(node);
-                            }
-                        });
+                .forEach((node, state) -> {
+                    if (state.acceptsWrites()) {
+                        site.runInBackground(
+                                "fence " + node,
+                                RETRY_INTERVAL,
+                                () ->
+                                        new SqlFence(site.recovery().access(state.promise()))
+                                                .fence(node, site.tasks()::shouldContinue));
+                    } else if (!state.standby()) {
+                        restarts.restartFenced(node);
+                    }
+                });
     }
 }

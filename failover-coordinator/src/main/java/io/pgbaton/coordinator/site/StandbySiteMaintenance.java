@@ -56,24 +56,22 @@ final class StandbySiteMaintenance {
                 site.recovery().access(new Promise(topology.epoch(), site.journalStore().token()));
         boolean reported = writeNoteIfOutdated(topology, snapshot, access);
         snapshot.remoteNodes()
-                .forEach(
-                        (node, state) -> {
-                            if (state.acceptsWrites()) {
-                                site.runInBackground(
-                                        "fence " + node,
-                                        RETRY_INTERVAL,
-                                        () ->
-                                                new SqlFence(access)
-                                                        .fence(node, site.tasks()::shouldContinue));
-                            }
-                        });
+                .forEach((node, state) -> {
+                    if (state.acceptsWrites()) {
+                        site.runInBackground(
+                                "fence " + node,
+                                RETRY_INTERVAL,
+                                () ->
+                                        new SqlFence(access)
+                                                .fence(node, site.tasks()::shouldContinue));
+                    }
+                });
         List<String> notFollowing =
                 snapshot.remoteNodes().entrySet().stream()
-                        .filter(
-                                node ->
-                                        node.getValue().standby()
-                                                && !node.getValue()
-                                                        .follows(topology.epoch(), node.getKey()))
+                        .filter(node ->
+                                node.getValue().standby()
+                                        && !node.getValue()
+                                                .follows(topology.epoch(), node.getKey()))
                         .map(Map.Entry::getKey)
                         .filter(diverged::isRepairDue)
                         .toList();
@@ -84,33 +82,31 @@ final class StandbySiteMaintenance {
                     "send",
                     REPOINT_INTERVAL,
                     () ->
-                            notFollowing.forEach(
-                                    node ->
-                                            send(
-                                                    access,
-                                                    topology,
-                                                    node,
-                                                    snapshot.of(node).orElseThrow().replayed())));
+                            notFollowing.forEach(node ->
+                                    send(
+                                            access,
+                                            topology,
+                                            node,
+                                            snapshot.of(node).orElseThrow().replayed())));
         }
         Lsn needed = oldestNeededLsn(topology, snapshot);
         snapshot.localNodes()
                 .keySet()
-                .forEach(
-                        node ->
-                                site.runInBackground(
-                                        "slots " + node,
-                                        SLOT_CHECK_INTERVAL,
-                                        () -> {
-                                            try (Session session = site.poller().open(node)) {
-                                                SiteSlots.retainWal(session, needed);
-                                                if (reported && node.equals(topology.primary())) {
-                                                    SiteSlots.recreateRemoteSlots(
-                                                            session,
-                                                            topology.epoch(),
-                                                            site.spec().remoteNodes());
-                                                }
-                                            }
-                                        }));
+                .forEach(node ->
+                        site.runInBackground(
+                                "slots " + node,
+                                SLOT_CHECK_INTERVAL,
+                                () -> {
+                                    try (Session session = site.poller().open(node)) {
+                                        SiteSlots.retainWal(session, needed);
+                                        if (reported && node.equals(topology.primary())) {
+                                            SiteSlots.recreateRemoteSlots(
+                                                    session,
+                                                    topology.epoch(),
+                                                    site.spec().remoteNodes());
+                                        }
+                                    }
+                                }));
     }
 
     /**
@@ -119,15 +115,11 @@ final class StandbySiteMaintenance {
      */
     private Lsn oldestNeededLsn(Topology topology, SiteSnapshot snapshot) {
         return site.spec().remoteNodes().stream()
-                .map(
-                        node ->
-                                snapshot.of(node.name())
-                                        .filter(
-                                                state ->
-                                                        state.follows(
-                                                                topology.epoch(), node.name()))
-                                        .map(SiteNodeState::replayed)
-                                        .orElse(Lsn.ZERO))
+                .map(node ->
+                        snapshot.of(node.name())
+                                .filter(state -> state.follows(topology.epoch(), node.name()))
+                                .map(SiteNodeState::replayed)
+                                .orElse(Lsn.ZERO))
                 .min(Comparator.naturalOrder())
                 .orElse(Lsn.ZERO);
     }
@@ -143,10 +135,9 @@ final class StandbySiteMaintenance {
         Optional<SiteNote.Serving> reported =
                 primary.flatMap(state -> state.note(SiteNote.Serving.class));
         if (primary.isEmpty()
-                || reported.filter(
-                                note ->
-                                        note.astray().equals(repairs)
-                                                && Notes.equalAsJson(note.topology(), topology))
+                || reported.filter(note ->
+                                note.astray().equals(repairs)
+                                        && Notes.equalAsJson(note.topology(), topology))
                         .isPresent()) {
             return true;
         }

@@ -122,16 +122,14 @@ final class StandbySiteTakeover {
         Epoch theirs = site.roleInputs(snapshot).otherSiteEpoch();
         Map<String, Baton> holders = new TreeMap<>();
         snapshot.candidates()
-                .forEach(
-                        (node, state) -> {
-                            Baton baton = state.baton();
-                            if (baton != null
-                                    && baton.epoch().compareTo(theirs) >= 0
-                                    && baton.canBeTaken(
-                                            site.sites(), followed.epoch(), state.promise())) {
-                                holders.put(node, baton);
-                            }
-                        });
+                .forEach((node, state) -> {
+                    Baton baton = state.baton();
+                    if (baton != null
+                            && baton.epoch().compareTo(theirs) >= 0
+                            && baton.canBeTaken(site.sites(), followed.epoch(), state.promise())) {
+                        holders.put(node, baton);
+                    }
+                });
         return holders;
     }
 
@@ -271,19 +269,17 @@ final class StandbySiteTakeover {
         siteStore
                 .takeRequest()
                 .filter(request -> request.state() == SiteActivationRequest.State.RUNNING)
-                .ifPresent(
-                        request -> {
-                            siteStore.answer(
-                                    request.ended(SiteActivationRequest.State.GIVEN_UP, why));
-                            site.runInBackground(
-                                    "withdraw " + request.id(),
-                                    Duration.ZERO,
-                                    () ->
-                                            site.poller()
-                                                    .write(
-                                                            followed.primary(),
-                                                            request(request, true, false)));
-                        });
+                .ifPresent(request -> {
+                    siteStore.answer(request.ended(SiteActivationRequest.State.GIVEN_UP, why));
+                    site.runInBackground(
+                            "withdraw " + request.id(),
+                            Duration.ZERO,
+                            () ->
+                                    site.poller()
+                                            .write(
+                                                    followed.primary(),
+                                                    request(request, true, false)));
+                });
     }
 
     private SiteNote.Request request(

@@ -112,11 +112,10 @@ final class InactiveSideNodes {
         for (ClusterSpec.Node node : other.nodes()) {
             reasonToStopWaiting(upgrade, node, reported.get(node.name()))
                     .filter(why -> !why.isEmpty())
-                    .ifPresent(
-                            why ->
-                                    keep.add(
-                                            "the data of %s was not deleted, delete it manually on %s: %s"
-                                                    .formatted(node.name(), node.host(), why)));
+                    .ifPresent(why ->
+                            keep.add(
+                                    "the data of %s was not deleted, delete it manually on %s: %s"
+                                            .formatted(node.name(), node.host(), why)));
         }
         return String.join("; ", keep);
     }
@@ -152,15 +151,13 @@ final class InactiveSideNodes {
         if (!timers.claimIfDue(turn, interval)) {
             return;
         }
-        background.execute(
-                () -> {
-                    Optional<String> problem = restarts.apply(other).run(node);
-                    LOG.infof(
-                            "restart attempted for a major upgrade node=%s error=%s",
-                            node.name(), problem.orElse("none"));
-                    problem.ifPresentOrElse(
-                            why -> problems.put(turn, why), () -> problems.remove(turn));
-                });
+        background.execute(() -> {
+            Optional<String> problem = restarts.apply(other).run(node);
+            LOG.infof(
+                    "restart attempted for a major upgrade node=%s error=%s",
+                    node.name(), problem.orElse("none"));
+            problem.ifPresentOrElse(why -> problems.put(turn, why), () -> problems.remove(turn));
+        });
     }
 
     private static Turn turn(MajorUpgrade upgrade, ClusterSpec.Node node) {

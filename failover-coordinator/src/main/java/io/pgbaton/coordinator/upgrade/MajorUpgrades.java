@@ -384,11 +384,9 @@ public final class MajorUpgrades {
     private MajorUpgrade syncClusterFile(MajorUpgrade upgrade) {
         return DeclaredFile.of(decider.store(), decider.cluster())
                 .current()
-                .map(
-                        stored ->
-                                upgrade.with(
-                                        InactiveSideFile.withSharedSections(
-                                                upgrade.file(), stored.yaml())))
+                .map(stored ->
+                        upgrade.with(
+                                InactiveSideFile.withSharedSections(upgrade.file(), stored.yaml())))
                 .orElse(upgrade);
     }
 
@@ -513,14 +511,13 @@ public final class MajorUpgrades {
             work = new Work(name, upgrade, result);
             Thread.ofVirtual()
                     .name("major-upgrade")
-                    .start(
-                            () -> {
-                                try {
-                                    result.complete(task.run());
-                                } catch (NodeException | RuntimeException e) {
-                                    result.completeExceptionally(e);
-                                }
-                            });
+                    .start(() -> {
+                        try {
+                            result.complete(task.run());
+                        } catch (NodeException | RuntimeException e) {
+                            result.completeExceptionally(e);
+                        }
+                    });
             return;
         }
         if (!known.result().isDone()) {
@@ -528,25 +525,24 @@ public final class MajorUpgrades {
         }
         work = null;
         known.result()
-                .whenComplete(
-                        (next, problem) -> {
-                            if (problem == null) {
-                                // Discard the result if the record has changed in the meantime,
-                                // for example because an operator requested the next step.
-                                if (!next.equals(upgrade) && upgrade.equals(known.began())) {
-                                    answer(next);
-                                }
-                            } else {
-                                LOG.warnf(
-                                        "major upgrade step failed step=%s cause=%s",
-                                        name, problem.getMessage());
-                                timers.postpone(name, RETRY_DELAY);
-                                MajorUpgrade retrying = upgrade.retrying(problem.getMessage());
-                                if (!retrying.equals(upgrade)) {
-                                    answer(retrying);
-                                }
-                            }
-                        });
+                .whenComplete((next, problem) -> {
+                    if (problem == null) {
+                        // Discard the result if the record has changed in the meantime,
+                        // for example because an operator requested the next step.
+                        if (!next.equals(upgrade) && upgrade.equals(known.began())) {
+                            answer(next);
+                        }
+                    } else {
+                        LOG.warnf(
+                                "major upgrade step failed step=%s cause=%s",
+                                name, problem.getMessage());
+                        timers.postpone(name, RETRY_DELAY);
+                        MajorUpgrade retrying = upgrade.retrying(problem.getMessage());
+                        if (!retrying.equals(upgrade)) {
+                            answer(retrying);
+                        }
+                    }
+                });
     }
 
     private void recordProgress(MajorUpgrade upgrade, String reported) {

@@ -51,12 +51,11 @@ class EtcdDataLossMarkerTest {
         // Then
         assertThat(store.get(Key.putBack("orders"))).isEmpty();
         assertThat(store.get(Key.alert("orders", "etcd-lost", "orders")))
-                .hasValueSatisfying(
-                        alert ->
-                                assertThat(alert.value().text())
-                                        .startsWith(
-                                                "etcd has lost all data for cluster orders, whose primary"
-                                                        + " was pg1 in epoch 2"));
+                .hasValueSatisfying(alert ->
+                        assertThat(alert.value().text())
+                                .startsWith(
+                                        "etcd has lost all data for cluster orders, whose primary"
+                                                + " was pg1 in epoch 2"));
     }
 
     private static ClusterView known(int epoch) {

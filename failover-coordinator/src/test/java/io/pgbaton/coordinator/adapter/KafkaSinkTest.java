@@ -13,11 +13,10 @@ class KafkaSinkTest {
     void shouldNameARefusedTopicAndTheReason() {
         assertThat(KafkaSink.alertText(new Topics.State.Checked(Map.of()))).isEmpty();
         assertThat(KafkaSink.alertText(new Topics.State.Checked(Map.of(Topic.POOLS, "policy"))))
-                .hasValueSatisfying(
-                        text ->
-                                assertThat(text)
-                                        .contains("pgbaton.pools (policy)")
-                                        .doesNotContain("is unreachable"));
+                .hasValueSatisfying(text ->
+                        assertThat(text)
+                                .contains("pgbaton.pools (policy)")
+                                .doesNotContain("is unreachable"));
     }
 
     @Test

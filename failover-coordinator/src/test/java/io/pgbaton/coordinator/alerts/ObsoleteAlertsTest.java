@@ -28,13 +28,12 @@ class ObsoleteAlertsTest {
         // Given
         RecoveryContext before = fixture.alerting();
         List.of("pg1", "pg2", "removed")
-                .forEach(
-                        node -> {
-                            Alert.ofNode(before, node, AlertKind.RESTART_NEEDED)
-                                    .raise(Severity.WARNING, "text");
-                            Alert.ofNode(before, node, AlertKind.STRAY_PRIMARY)
-                                    .raise(Severity.CRITICAL, "text");
-                        });
+                .forEach(node -> {
+                    Alert.ofNode(before, node, AlertKind.RESTART_NEEDED)
+                            .raise(Severity.WARNING, "text");
+                    Alert.ofNode(before, node, AlertKind.STRAY_PRIMARY)
+                            .raise(Severity.CRITICAL, "text");
+                });
         Alert.ofCluster(before, AlertKind.BACKUP_FAILED).raise(Severity.CRITICAL, "text");
         Alert.ofCluster(before, AlertKind.DEGRADED).raise(Severity.WARNING, "text");
         await().until(() -> firing().size() == 8);
@@ -43,13 +42,10 @@ class ObsoleteAlertsTest {
         new ObsoleteAlerts(fixture.store, fixture.alerting()).clear(fixture.topology("pg1"));
 
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(firing())
-                                        .containsExactlyInAnyOrder(
-                                                "degraded/orders",
-                                                "restart-needed/pg2",
-                                                "stray-primary/pg2"));
+        await().untilAsserted(() ->
+                assertThat(firing())
+                        .containsExactlyInAnyOrder(
+                                "degraded/orders", "restart-needed/pg2", "stray-primary/pg2"));
     }
 
     private List<String> firing() {

@@ -71,11 +71,10 @@ class SuspicionWriterTest {
         await().until(() -> checksLeft.get() <= 0);
 
         // Then
-        await().until(
-                        () -> {
-                            answersAgain();
-                            return !suspected();
-                        });
+        await().until(() -> {
+            answersAgain();
+            return !suspected();
+        });
     }
 
     @Test
@@ -87,11 +86,10 @@ class SuspicionWriterTest {
         await().until(() -> checksLeft.get() <= 0 && suspected());
 
         // When, Then
-        await().until(
-                        () -> {
-                            answersAgain();
-                            return !suspected();
-                        });
+        await().until(() -> {
+            answersAgain();
+            return !suspected();
+        });
     }
 
     /** Each write of the key would pause the pools again. */
@@ -108,12 +106,11 @@ class SuspicionWriterTest {
         refusedBy("a", "b", "c");
 
         // Then
-        await().until(
-                        () ->
-                                fixture.store
-                                        .get(Key.suspicion("orders"))
-                                        .filter(key -> key.value().vantages().contains("c"))
-                                        .isPresent());
+        await().until(() ->
+                fixture.store
+                        .get(Key.suspicion("orders"))
+                        .filter(key -> key.value().vantages().contains("c"))
+                        .isPresent());
         assertThat(fixture.store.applied() - before).isEqualTo(2);
     }
 

@@ -49,12 +49,11 @@ class VerdictRecorderTest {
 
         // Then
         assertThat(decider.journalStore.notices().verdict())
-                .hasValueSatisfying(
-                        stored -> {
-                            assertThat(stored.verdict()).isEqualTo("unreachable-from");
-                            assertThat(stored.primary()).isEqualTo("pg2");
-                            assertThat(stored.reason()).isEqualTo("a reason");
-                        });
+                .hasValueSatisfying(stored -> {
+                    assertThat(stored.verdict()).isEqualTo("unreachable-from");
+                    assertThat(stored.primary()).isEqualTo("pg2");
+                    assertThat(stored.reason()).isEqualTo("a reason");
+                });
         assertThat(decider.reported).isEmpty();
     }
 

@@ -113,14 +113,13 @@ class FleetBudgetTest {
 
         // Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
-                .isThrownBy(
-                        () ->
-                                Epochs.begin(
-                                        fixture.journalStore,
-                                        "pg1",
-                                        "dead",
-                                        DeciderFixture.NOW,
-                                        List.of(stale)));
+                .isThrownBy(() ->
+                        Epochs.begin(
+                                fixture.journalStore,
+                                "pg1",
+                                "dead",
+                                DeciderFixture.NOW,
+                                List.of(stale)));
         assertThat(fixture.journalStore.openJournal()).isEmpty();
     }
 

@@ -131,16 +131,12 @@ class LastRoleChangeTest {
     private static Evidence aged(Evidence fresh) {
         Map<String, Map<String, AgedObservation>> aged = new HashMap<>();
         fresh.byNode()
-                .forEach(
-                        (node, seen) -> {
-                            Map<String, AgedObservation> older = new HashMap<>();
-                            seen.forEach(
-                                    (vantage, observation) ->
-                                            older.put(
-                                                    vantage,
-                                                    new AgedObservation(observation.seen(), AGE)));
-                            aged.put(node, older);
-                        });
+                .forEach((node, seen) -> {
+                    Map<String, AgedObservation> older = new HashMap<>();
+                    seen.forEach((vantage, observation) ->
+                            older.put(vantage, new AgedObservation(observation.seen(), AGE)));
+                    aged.put(node, older);
+                });
         return new Evidence(aged);
     }
 }

@@ -24,20 +24,18 @@ class BrokenStorageTest {
     private String error = "FATAL:  " + MESSAGE;
 
     private final FakeDecider decider =
-            new FakeDecider(
-                    (address, _, _) ->
-                            new FakeSession() {
-                                @Override
-                                public Rows query(String sql, Duration timeout) {
-                                    String value = "t";
-                                    if (sql.startsWith("select pgbaton.test_replication_login")) {
-                                        value = fails.test(address.node(), sql) ? error : null;
-                                    }
-                                    return new Rows(
-                                            List.of("value"),
-                                            List.of(Collections.singletonList(value)));
-                                }
-                            });
+            new FakeDecider((address, _, _) ->
+                    new FakeSession() {
+                        @Override
+                        public Rows query(String sql, Duration timeout) {
+                            String value = "t";
+                            if (sql.startsWith("select pgbaton.test_replication_login")) {
+                                value = fails.test(address.node(), sql) ? error : null;
+                            }
+                            return new Rows(
+                                    List.of("value"), List.of(Collections.singletonList(value)));
+                        }
+                    });
     private final BrokenStorage storage =
             new BrokenStorage(decider.context, decider.journalStore, decider::nanos, Runnable::run);
 

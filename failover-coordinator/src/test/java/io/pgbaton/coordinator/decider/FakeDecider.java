@@ -44,10 +44,9 @@ public final class FakeDecider {
     public final RecoveryContext context;
 
     public FakeDecider() {
-        this(
-                (address, login, timeout) -> {
-                    throw new NodeException(NodeException.Kind.REFUSED, null, address + " refused");
-                });
+        this((address, login, timeout) -> {
+            throw new NodeException(NodeException.Kind.REFUSED, null, address + " refused");
+        });
     }
 
     public FakeDecider(NodeDialer dialer) {

@@ -66,20 +66,17 @@ class ForecastPropertyTest {
             } else {
                 fixture.refuses("pg1");
             }
-            standbys.forEach(
-                    (node, standby) -> {
-                        switch (standby) {
-                            case STREAMS ->
-                                    fixture.answers(
-                                            node,
-                                            alive
-                                                    ? DeciderFixture.standby(node)
-                                                    : DeciderFixture.cutOff());
-                            case HIDDEN -> fixture.answers(node, DeciderFixture.hidden());
-                            case CUT_OFF -> fixture.answers(node, DeciderFixture.cutOff());
-                            case DOWN -> fixture.refuses(node);
-                        }
-                    });
+            standbys.forEach((node, standby) -> {
+                switch (standby) {
+                    case STREAMS ->
+                            fixture.answers(
+                                    node,
+                                    alive ? DeciderFixture.standby(node) : DeciderFixture.cutOff());
+                    case HIDDEN -> fixture.answers(node, DeciderFixture.hidden());
+                    case CUT_OFF -> fixture.answers(node, DeciderFixture.cutOff());
+                    case DOWN -> fixture.refuses(node);
+                }
+            });
             return fixture;
         }
 
@@ -100,9 +97,8 @@ class ForecastPropertyTest {
                                 "  failover: { mode: manual }\n",
                                 "  durability: { whenShort: degrade }\n"),
                         Arbitraries.of(true, false))
-                .as(
-                        (pg2, pg3, file, held) ->
-                                new Cluster(Map.of("pg2", pg2, "pg3", pg3), file, held));
+                .as((pg2, pg3, file, held) ->
+                        new Cluster(Map.of("pg2", pg2, "pg3", pg3), file, held));
     }
 
     @Property

@@ -22,12 +22,10 @@ class StuckPrimaryTest {
 
     private final Set<String> dialled = ConcurrentHashMap.newKeySet();
     private final FakeDecider decider =
-            new FakeDecider(
-                    (address, login, timeout) -> {
-                        dialled.add(address.node());
-                        throw new NodeException(
-                                NodeException.Kind.REFUSED, null, address + " refused");
-                    });
+            new FakeDecider((address, login, timeout) -> {
+                dialled.add(address.node());
+                throw new NodeException(NodeException.Kind.REFUSED, null, address + " refused");
+            });
     private final StuckPrimary stuck =
             new StuckPrimary(
                     decider.context,
@@ -111,11 +109,10 @@ class StuckPrimaryTest {
         await().untilAsserted(() -> assertThat(dialled).hasSize(2));
 
         // When
-        await().until(
-                        () -> {
-                            decider.pass(Duration.ofSeconds(4));
-                            return declaredFailed(600_000) || !decider.reported.isEmpty();
-                        });
+        await().until(() -> {
+            decider.pass(Duration.ofSeconds(4));
+            return declaredFailed(600_000) || !decider.reported.isEmpty();
+        });
 
         // Then
         assertThat(decider.reported)

@@ -140,14 +140,9 @@ class TermTest {
         view = view(stored.modRevision(), stored);
 
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(
-                                                store.get(Key.restoration("orders"))
-                                                        .orElseThrow()
-                                                        .value()
-                                                        .answer())
-                                        .contains("pg1"));
+        await().untilAsserted(() ->
+                assertThat(store.get(Key.restoration("orders")).orElseThrow().value().answer())
+                        .contains("pg1"));
     }
 
     private LeaderGuard elect() {

@@ -69,12 +69,11 @@ class AsyncDataLossEstimateTest {
 
         // Then
         assertThat(veto)
-                .hasValueSatisfying(
-                        refused -> {
-                            assertThat(refused.veto()).isEqualTo(Veto.MAY_LOSE_COMMITS);
-                            assertThat(refused.nodes().get("pg1"))
-                                    .contains("2096896 bytes more", "is 1048576");
-                        });
+                .hasValueSatisfying(refused -> {
+                    assertThat(refused.veto()).isEqualTo(Veto.MAY_LOSE_COMMITS);
+                    assertThat(refused.nodes().get("pg1"))
+                            .contains("2096896 bytes more", "is 1048576");
+                });
     }
 
     @Test
@@ -142,27 +141,26 @@ class AsyncDataLossEstimateTest {
 
     private static Evidence seen(Map<String, NodeState> states) {
         Map<String, Map<String, AgedObservation>> observations = new HashMap<>();
-        states.forEach(
-                (node, state) ->
-                        observations.put(
-                                node,
-                                Map.of(
-                                        "a",
-                                        new AgedObservation(
-                                                new NodeObserved(
-                                                        "orders",
-                                                        "a",
-                                                        node,
-                                                        Instant.EPOCH,
-                                                        ProbeOutcome.ANSWERED,
-                                                        Instant.EPOCH,
-                                                        1,
-                                                        1,
-                                                        null,
-                                                        1.0,
-                                                        null,
-                                                        state),
-                                                Duration.ZERO))));
+        states.forEach((node, state) ->
+                observations.put(
+                        node,
+                        Map.of(
+                                "a",
+                                new AgedObservation(
+                                        new NodeObserved(
+                                                "orders",
+                                                "a",
+                                                node,
+                                                Instant.EPOCH,
+                                                ProbeOutcome.ANSWERED,
+                                                Instant.EPOCH,
+                                                1,
+                                                1,
+                                                null,
+                                                1.0,
+                                                null,
+                                                state),
+                                        Duration.ZERO))));
         return new Evidence(observations);
     }
 

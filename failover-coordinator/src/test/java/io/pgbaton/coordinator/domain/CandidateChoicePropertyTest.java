@@ -91,11 +91,10 @@ class CandidateChoicePropertyTest {
                             .findFirst()
                             .orElseThrow();
             assertThat(situation.revoked())
-                    .filteredOn(
-                            r ->
-                                    r.systemIdentifier().equals(chosen.systemIdentifier())
-                                            && situation.rules.stream()
-                                                    .anyMatch(u -> u.voters().contains(r.node())))
+                    .filteredOn(r ->
+                            r.systemIdentifier().equals(chosen.systemIdentifier())
+                                    && situation.rules.stream()
+                                            .anyMatch(u -> u.voters().contains(r.node())))
                     .allMatch(r -> chosen.position().compareTo(r.position()) >= 0);
         }
     }
@@ -195,25 +194,20 @@ class CandidateChoicePropertyTest {
         return standby.list()
                 .ofMinSize(1)
                 .ofMaxSize(5)
-                .flatMap(
-                        standbys ->
-                                Combinators.combine(
-                                                rules(standbys.size()),
-                                                Arbitraries.integers().between(1, 3))
-                                        .as((rules, n) -> new Situation(standbys, rules, n)));
+                .flatMap(standbys ->
+                        Combinators.combine(
+                                        rules(standbys.size()),
+                                        Arbitraries.integers().between(1, 3))
+                                .as((rules, n) -> new Situation(standbys, rules, n)));
     }
 
     private static Arbitrary<List<QuorumRule>> rules(int standbys) {
         List<String> names = IntStream.range(2, standbys + 2).mapToObj(i -> "pg" + i).toList();
         Arbitrary<Set<String>> voters = Arbitraries.of(names).set().ofMinSize(1);
         return Combinators.combine(voters, Arbitraries.integers().between(1, 5))
-                .as(
-                        (set, n) ->
-                                new QuorumRule(
-                                        new Epoch(3),
-                                        "pg1",
-                                        new TreeSet<>(set),
-                                        Math.min(n, set.size())))
+                .as((set, n) ->
+                        new QuorumRule(
+                                new Epoch(3), "pg1", new TreeSet<>(set), Math.min(n, set.size())))
                 .list()
                 .ofMinSize(1)
                 .ofMaxSize(2);

@@ -42,14 +42,13 @@ class ExposureAloneTest {
         assertThat(Judge.judge(spec, Fixtures.topology(none), seen.evidence()).verdict())
                 .isEqualTo(new Verdict.Dead());
         assertThat(veto)
-                .hasValueSatisfying(
-                        refused -> {
-                            assertThat(refused.veto()).isEqualTo(Veto.MAY_LOSE_COMMITS);
-                            assertThat(refused.nodes())
-                                    .containsEntry(
-                                            "pg1",
-                                            "still responds to vantage c, and can commit without a standby");
-                        });
+                .hasValueSatisfying(refused -> {
+                    assertThat(refused.veto()).isEqualTo(Veto.MAY_LOSE_COMMITS);
+                    assertThat(refused.nodes())
+                            .containsEntry(
+                                    "pg1",
+                                    "still responds to vantage c, and can commit without a standby");
+                });
     }
 
     /** A primary that is starting up is about to accept commits without any standby. */

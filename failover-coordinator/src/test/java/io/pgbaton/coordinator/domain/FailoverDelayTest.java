@@ -38,11 +38,10 @@ class FailoverDelayTest {
 
         // Then
         assertThat(forPrimary(fixture, limit.minusNanos(1)))
-                .hasValueSatisfying(
-                        delay -> {
-                            assertThat(delay.text()).contains("up to 10m", "start pg1 or pg3");
-                            assertThat(delay.nodes()).containsOnlyKeys("pg3");
-                        });
+                .hasValueSatisfying(delay -> {
+                    assertThat(delay.text()).contains("up to 10m", "start pg1 or pg3");
+                    assertThat(delay.nodes()).containsOnlyKeys("pg3");
+                });
         assertThat(forPrimary(fixture, limit)).isEmpty();
     }
 
@@ -91,11 +90,10 @@ class FailoverDelayTest {
     void shouldSpareTheStreamsOfAStalledPrimaryWhileAVoterReplays() {
         assertThat(forReplay(new Verdict.Silent(), SLOW, Duration.ZERO))
                 .map(FailoverDelay::text)
-                .hasValueSatisfying(
-                        text ->
-                                assertThat(text)
-                                        .startsWith(
-                                                "pg3 must first replay 60 MB of WAL, which takes about 30 s"));
+                .hasValueSatisfying(text ->
+                        assertThat(text)
+                                .startsWith(
+                                        "pg3 must first replay 60 MB of WAL, which takes about 30 s"));
         assertThat(forReplay(new Verdict.Silent(), SLOW, FailoverDelay.MAX_STALL)).isEmpty();
         assertThat(forReplay(new Verdict.Dead(), SLOW, Duration.ZERO)).isEmpty();
     }

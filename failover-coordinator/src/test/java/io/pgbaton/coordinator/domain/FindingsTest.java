@@ -86,12 +86,11 @@ class FindingsTest {
         // Then
         assertThat(found)
                 .singleElement()
-                .satisfies(
-                        finding -> {
-                            assertThat(finding.kind()).isEqualTo(Kind.WRITES_UNPROVEN);
-                            assertThat(finding.critical()).isFalse();
-                            assertThat(finding.text()).endsWith(refused);
-                        });
+                .satisfies(finding -> {
+                    assertThat(finding.kind()).isEqualTo(Kind.WRITES_UNPROVEN);
+                    assertThat(finding.critical()).isFalse();
+                    assertThat(finding.text()).endsWith(refused);
+                });
     }
 
     /** The primary is running, and connected clients may still be able to write. */

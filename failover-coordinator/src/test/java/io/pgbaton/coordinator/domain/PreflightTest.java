@@ -303,11 +303,10 @@ class PreflightTest {
         assertThat(report.failedChecks()).isEmpty();
         assertThat(report.hasUnknown()).isTrue();
         assertThat(report.checks())
-                .anyMatch(
-                        check ->
-                                check.detail()
-                                        .equals(
-                                                "pg3: whether it lets pg2 follow; if no standby can replicate from it, pg1 is reinstated as the primary after about 12 s"));
+                .anyMatch(check ->
+                        check.detail()
+                                .equals(
+                                        "pg3: whether it lets pg2 follow; if no standby can replicate from it, pg1 is reinstated as the primary after about 12 s"));
         assertThat(report("pg2").hasUnknown()).isFalse();
     }
 

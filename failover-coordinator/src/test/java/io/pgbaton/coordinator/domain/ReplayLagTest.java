@@ -107,12 +107,11 @@ class ReplayLagTest {
         assertThat(forecast.predict(_ -> new Forecast.Succession.Of(List.of("pg2"))).losses())
                 .filteredOn(loss -> loss.part().equals("pg1"))
                 .singleElement()
-                .satisfies(
-                        loss ->
-                                assertThat(loss.then())
-                                        .isEqualTo(
-                                                "pg2 takes over with a delay: pg3 must first replay "
-                                                        + BACKLOG));
+                .satisfies(loss ->
+                        assertThat(loss.then())
+                                .isEqualTo(
+                                        "pg2 takes over with a delay: pg3 must first replay "
+                                                + BACKLOG));
     }
 
     @Test
@@ -148,10 +147,9 @@ class ReplayLagTest {
                         Set.of(following),
                         Set.of())
                 .stream()
-                .filter(
-                        finding ->
-                                finding.kind() == Finding.Kind.STANDBY_BEHIND
-                                        || finding.kind() == Finding.Kind.STANDBY_MISSING)
+                .filter(finding ->
+                        finding.kind() == Finding.Kind.STANDBY_BEHIND
+                                || finding.kind() == Finding.Kind.STANDBY_MISSING)
                 .map(Finding::text)
                 .toList();
     }

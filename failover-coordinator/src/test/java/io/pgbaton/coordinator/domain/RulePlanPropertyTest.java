@@ -55,28 +55,27 @@ class RulePlanPropertyTest {
                         Arbitraries.integers().between(0, 4),
                         Arbitraries.integers().between(1, 4),
                         Arbitraries.of(ClusterSpec.WhenShort.class))
-                .as(
-                        (voters, streaming, away, delayed, declared, n, asked, whenShort) -> {
-                            List<ClusterSpec.Node> nodes = new ArrayList<>();
-                            nodes.add(Fixtures.node("pg1"));
-                            declared.forEach(node -> nodes.add(Fixtures.node(node)));
-                            Set<String> gone = new TreeSet<>(away);
-                            gone.removeAll(streaming);
-                            gone.retainAll(voters);
-                            return new Situation(
-                                    Fixtures.asking(
-                                            Fixtures.spec(nodes),
-                                            Math.min(asked, declared.size()),
-                                            whenShort),
-                                    Fixtures.rule(
-                                            3,
-                                            "pg1",
-                                            Math.clamp(n, FEWEST, voters.size()),
-                                            voters.toArray(String[]::new)),
-                                    streaming,
-                                    gone,
-                                    delayed);
-                        });
+                .as((voters, streaming, away, delayed, declared, n, asked, whenShort) -> {
+                    List<ClusterSpec.Node> nodes = new ArrayList<>();
+                    nodes.add(Fixtures.node("pg1"));
+                    declared.forEach(node -> nodes.add(Fixtures.node(node)));
+                    Set<String> gone = new TreeSet<>(away);
+                    gone.removeAll(streaming);
+                    gone.retainAll(voters);
+                    return new Situation(
+                            Fixtures.asking(
+                                    Fixtures.spec(nodes),
+                                    Math.min(asked, declared.size()),
+                                    whenShort),
+                            Fixtures.rule(
+                                    3,
+                                    "pg1",
+                                    Math.clamp(n, FEWEST, voters.size()),
+                                    voters.toArray(String[]::new)),
+                            streaming,
+                            gone,
+                            delayed);
+                });
     }
 
     private static final int FEWEST = 0;
@@ -97,22 +96,19 @@ class RulePlanPropertyTest {
         Optional<QuorumRule> next = situation.next();
 
         // Then
-        next.ifPresent(
-                after -> {
-                    Set<String> both = new TreeSet<>(before.voters());
-                    both.addAll(after.voters());
-                    List<Set<String>> sets = subsets(List.copyOf(both));
-                    int fewest = Math.min(before.n(), after.n());
-                    List<Set<String>> recoveries =
-                            sets.stream()
-                                    .filter(s -> Quorum.hasEnoughRevoked(List.of(before, after), s))
-                                    .toList();
-                    assertThat(sets.stream().filter(s -> s.size() == fewest && fewest > 0))
-                            .allSatisfy(
-                                    acknowledging ->
-                                            assertThat(recoveries)
-                                                    .allMatch(r -> meet(r, acknowledging)));
-                });
+        next.ifPresent(after -> {
+            Set<String> both = new TreeSet<>(before.voters());
+            both.addAll(after.voters());
+            List<Set<String>> sets = subsets(List.copyOf(both));
+            int fewest = Math.min(before.n(), after.n());
+            List<Set<String>> recoveries =
+                    sets.stream()
+                            .filter(s -> Quorum.hasEnoughRevoked(List.of(before, after), s))
+                            .toList();
+            assertThat(sets.stream().filter(s -> s.size() == fewest && fewest > 0))
+                    .allSatisfy(acknowledging ->
+                            assertThat(recoveries).allMatch(r -> meet(r, acknowledging)));
+        });
     }
 
     @Property
@@ -125,17 +121,16 @@ class RulePlanPropertyTest {
         Optional<QuorumRule> next = situation.next();
 
         // Then
-        next.ifPresent(
-                after -> {
-                    assertThat(after.voters().equals(before.voters()))
-                            .isNotEqualTo(after.n() == before.n());
-                    assertThat(
-                                    after.voters().containsAll(before.voters())
-                                            || before.voters().containsAll(after.voters()))
-                            .isTrue();
-                    assertThat(after.epoch()).isEqualTo(before.epoch());
-                    assertThat(after.primary()).isEqualTo("pg1");
-                });
+        next.ifPresent(after -> {
+            assertThat(after.voters().equals(before.voters()))
+                    .isNotEqualTo(after.n() == before.n());
+            assertThat(
+                            after.voters().containsAll(before.voters())
+                                    || before.voters().containsAll(after.voters()))
+                    .isTrue();
+            assertThat(after.epoch()).isEqualTo(before.epoch());
+            assertThat(after.primary()).isEqualTo("pg1");
+        });
     }
 
     /** The rule does not oscillate while the cluster's state is unchanged. */
@@ -179,11 +174,9 @@ class RulePlanPropertyTest {
 
         // Then
         next.filter(after -> blocks)
-                .ifPresent(
-                        after ->
-                                assertThat(after.n())
-                                        .isGreaterThanOrEqualTo(
-                                                Math.min(asked, situation.rule().n())));
+                .ifPresent(after ->
+                        assertThat(after.n())
+                                .isGreaterThanOrEqualTo(Math.min(asked, situation.rule().n())));
     }
 
     private static boolean meet(Set<String> a, Set<String> b) {

@@ -77,10 +77,8 @@ class JournalSealTest {
 
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
-                .isThrownBy(
-                        () ->
-                                journalStore.seal(
-                                        topology(1), done, EpochRecord.Outcome.SEALED, ours));
+                .isThrownBy(() ->
+                        journalStore.seal(topology(1), done, EpochRecord.Outcome.SEALED, ours));
         assertThat(journalStore.topology()).isEmpty();
         assertThat(journalStore.requests().hold()).contains(theirs);
     }

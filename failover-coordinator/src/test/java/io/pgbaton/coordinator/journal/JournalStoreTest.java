@@ -87,11 +87,10 @@ class JournalStoreTest {
         long revision =
                 other.put(Key.decider(CLUSTER), new Member("c1", "c1:8082", NOW)).revision();
         other.put(Key.topology(CLUSTER), topology(7));
-        epochs.forEach(
-                e ->
-                        other.put(
-                                Key.epoch(CLUSTER, new Epoch(e)),
-                                record(e, EpochRecord.Outcome.ABANDONED, null, null)));
+        epochs.forEach(e ->
+                other.put(
+                        Key.epoch(CLUSTER, new Epoch(e)),
+                        record(e, EpochRecord.Outcome.ABANDONED, null, null)));
         JournalStore fresh =
                 new JournalStore(
                         other,

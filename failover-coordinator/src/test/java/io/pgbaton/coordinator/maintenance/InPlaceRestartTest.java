@@ -49,12 +49,11 @@ class InPlaceRestartTest {
         assertThat(fixture.journalStore.requests().switchover()).isEmpty();
 
         // When
-        await().until(
-                        () -> {
-                            fixture.answers("pg1", DeciderFixture.primary());
-                            advance();
-                            return hold().isEmpty();
-                        });
+        await().until(() -> {
+            fixture.answers("pg1", DeciderFixture.primary());
+            advance();
+            return hold().isEmpty();
+        });
 
         // Then
         assertThat(request().state()).isEqualTo(State.RUNNING);
@@ -79,12 +78,10 @@ class InPlaceRestartTest {
         begin("false");
 
         // When
-        await().until(
-                        () -> {
-                            restarts.releaseIfPrimaryFailed(
-                                    topology, judgement(new Verdict.Dead()));
-                            return hold().isEmpty();
-                        });
+        await().until(() -> {
+            restarts.releaseIfPrimaryFailed(topology, judgement(new Verdict.Dead()));
+            return hold().isEmpty();
+        });
 
         // Then
         assertThat(request().state()).isEqualTo(State.STOPPED);

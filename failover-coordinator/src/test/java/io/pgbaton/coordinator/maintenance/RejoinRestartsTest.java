@@ -91,15 +91,12 @@ class RejoinRestartsTest {
                 topology(), seen("pg1", primary(FENCED, true)), Set.of());
 
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(reported)
-                                        .singleElement()
-                                        .isInstanceOfSatisfying(
-                                                AlertOpened.class,
-                                                alert ->
-                                                        assertThat(alert.text())
-                                                                .contains("status 1")));
+        await().untilAsserted(() ->
+                assertThat(reported)
+                        .singleElement()
+                        .isInstanceOfSatisfying(
+                                AlertOpened.class,
+                                alert -> assertThat(alert.text()).contains("status 1")));
     }
 
     @Test

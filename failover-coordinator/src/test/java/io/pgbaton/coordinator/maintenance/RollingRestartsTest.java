@@ -53,22 +53,20 @@ class RollingRestartsTest {
 
         // When
         look(2);
-        await().untilAsserted(
-                        () -> {
-                            look(1);
-                            assertThat(directory.resolve("pg2")).exists();
-                        });
+        await().untilAsserted(() -> {
+            look(1);
+            assertThat(directory.resolve("pg2")).exists();
+        });
 
         // Then
         assertThat(request().current().orElseThrow().step()).isEqualTo(Step.RESTARTING);
 
         // When
         fixture.answers("pg2", DeciderFixture.standby("pg2"));
-        await().untilAsserted(
-                        () -> {
-                            look(1);
-                            assertThat(request().state()).isEqualTo(State.DONE);
-                        });
+        await().untilAsserted(() -> {
+            look(1);
+            assertThat(request().state()).isEqualTo(State.DONE);
+        });
 
         // Then
         assertThat(directory.resolve("pg3")).doesNotExist();
@@ -148,11 +146,10 @@ class RollingRestartsTest {
         ask("pg3", false);
 
         // When
-        await().untilAsserted(
-                        () -> {
-                            look(1);
-                            assertThat(request().state()).isEqualTo(State.STOPPED);
-                        });
+        await().untilAsserted(() -> {
+            look(1);
+            assertThat(request().state()).isEqualTo(State.STOPPED);
+        });
 
         // Then
         assertThat(request().answer())
@@ -168,11 +165,10 @@ class RollingRestartsTest {
 
         // When
         fixture.pass(Duration.ofMinutes(3));
-        await().untilAsserted(
-                        () -> {
-                            look(1);
-                            assertThat(request().state()).isEqualTo(State.STOPPED);
-                        });
+        await().untilAsserted(() -> {
+            look(1);
+            assertThat(request().state()).isEqualTo(State.STOPPED);
+        });
 
         // Then
         assertThat(request().answer())
@@ -330,11 +326,10 @@ class RollingRestartsTest {
         ask("pg2", false);
 
         // When
-        await().until(
-                        () -> {
-                            look(1);
-                            return request().hasEnded();
-                        });
+        await().until(() -> {
+            look(1);
+            return request().hasEnded();
+        });
 
         // Then
         assertThat(request().state()).isEqualTo(State.REFUSED);

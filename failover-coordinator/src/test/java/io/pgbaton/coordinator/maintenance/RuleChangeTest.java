@@ -39,11 +39,10 @@ class RuleChangeTest {
         // Then
         assertThat(whenApplied)
                 .singleElement()
-                .satisfies(
-                        seen -> {
-                            assertThat(seen.rule()).isEqualTo(both);
-                            assertThat(seen.pending()).isEqualTo(one);
-                        });
+                .satisfies(seen -> {
+                    assertThat(seen.rule()).isEqualTo(both);
+                    assertThat(seen.pending()).isEqualTo(one);
+                });
     }
 
     @Test
@@ -86,21 +85,19 @@ class RuleChangeTest {
         assertThat(topology().rule()).isEqualTo(both);
         assertThat(topology().pending()).isEqualTo(one);
         assertThat(primary.asked)
-                .anySatisfy(
-                        sql ->
-                                assertThat(sql)
-                                        .startsWith("select pg_terminate_backend(pid) from")
-                                        .contains("'r3'", "pid in ("));
+                .anySatisfy(sql ->
+                        assertThat(sql)
+                                .startsWith("select pg_terminate_backend(pid) from")
+                                .contains("'r3'", "pid in ("));
     }
 
     @Test
     void shouldStayPendingIfThePrimaryIsUnreachable() {
         // Given
         RuleChange unreachable =
-                primary.change(
-                        (address, login, timeout) -> {
-                            throw new NodeException(NodeException.Kind.REFUSED, null, "refused");
-                        });
+                primary.change((address, login, timeout) -> {
+                    throw new NodeException(NodeException.Kind.REFUSED, null, "refused");
+                });
 
         // When
         assertThatThrownBy(() -> unreachable.changeTo(topology(), one, "dropped r3"))
@@ -173,11 +170,10 @@ class RuleChangeTest {
 
         // Then
         assertThat(primary.asked)
-                .anySatisfy(
-                        sql ->
-                                assertThat(sql)
-                                        .contains("pg_drop_replication_slot", "not active")
-                                        .contains("not in ('pgbaton_1_r2', 'pgbaton_1_r3')"));
+                .anySatisfy(sql ->
+                        assertThat(sql)
+                                .contains("pg_drop_replication_slot", "not active")
+                                .contains("not in ('pgbaton_1_r2', 'pgbaton_1_r3')"));
     }
 
     private Topology topology() {

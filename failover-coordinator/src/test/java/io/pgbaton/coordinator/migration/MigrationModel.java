@@ -197,28 +197,25 @@ final class MigrationModel {
                         ? OwnSetting.REMOVABLE
                         : SyncSettings.onPrimary(patronisSetting, patroni());
         List<Node> nodes = new ArrayList<>();
-        agents.forEach(
-                (name, agent) ->
-                        nodes.add(
-                                name.equals("p")
-                                        ? new Node(
-                                                name,
-                                                Role.PRIMARY,
-                                                agent,
-                                                primaryUp ? null : "down",
-                                                primaryUp && !ownSetting.isEmpty()
-                                                        ? setting
-                                                        : OwnSetting.ABSENT,
-                                                false)
-                                        : new Node(
-                                                name,
-                                                name.equals(sync)
-                                                        ? Role.SYNC_STANDBY
-                                                        : Role.OTHER_STANDBY,
-                                                agent,
-                                                null,
-                                                OwnSetting.ABSENT,
-                                                false)));
+        agents.forEach((name, agent) ->
+                nodes.add(
+                        name.equals("p")
+                                ? new Node(
+                                        name,
+                                        Role.PRIMARY,
+                                        agent,
+                                        primaryUp ? null : "down",
+                                        primaryUp && !ownSetting.isEmpty()
+                                                ? setting
+                                                : OwnSetting.ABSENT,
+                                        false)
+                                : new Node(
+                                        name,
+                                        name.equals(sync) ? Role.SYNC_STANDBY : Role.OTHER_STANDBY,
+                                        agent,
+                                        null,
+                                        OwnSetting.ABSENT,
+                                        false)));
         return new MigrationState(
                 phase,
                 target,

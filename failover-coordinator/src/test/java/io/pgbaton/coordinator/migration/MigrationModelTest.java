@@ -39,16 +39,11 @@ class MigrationModelTest {
             MigrationModel state = open.removeFirst();
             Optional<String> violation =
                     state.violation()
-                            .or(
-                                    () ->
-                                            Optional.of("dead end")
-                                                    .filter(
-                                                            _ ->
-                                                                    omitted
-                                                                                    == MigrationModel
-                                                                                            .Omitted
-                                                                                            .NOTHING
-                                                                            && !state.recovers()));
+                            .or(() ->
+                                    Optional.of("dead end")
+                                            .filter(_ ->
+                                                    omitted == MigrationModel.Omitted.NOTHING
+                                                            && !state.recovers()));
             if (violation.isPresent()) {
                 return violation.map(what -> what + ": " + state);
             }

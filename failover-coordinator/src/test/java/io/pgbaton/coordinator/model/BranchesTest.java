@@ -283,11 +283,9 @@ class BranchesTest {
                 if (own
                         && rule.acknowledgedBy(
                                 following.stream()
-                                        .filter(
-                                                node ->
-                                                        record.within(
-                                                                Objects.requireNonNull(
-                                                                        standbys.get(node))))
+                                        .filter(node ->
+                                                record.within(
+                                                        Objects.requireNonNull(standbys.get(node))))
                                         .toList())) {
                     acknowledged.add(record);
                 }

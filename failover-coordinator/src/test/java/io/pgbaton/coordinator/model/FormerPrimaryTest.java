@@ -64,11 +64,10 @@ class FormerPrimaryTest {
 
         // Then
         assertThat(ends)
-                .allSatisfy(
-                        end -> {
-                            assertThat(end.violation()).as(end.description()).isNull();
-                            assertThat(end.serves()).as(end.description()).isTrue();
-                        });
+                .allSatisfy(end -> {
+                    assertThat(end.violation()).as(end.description()).isNull();
+                    assertThat(end.serves()).as(end.description()).isTrue();
+                });
     }
 
     /** Returns a scenario in which p follows v, and has the marker of the unsealed epoch 3. */

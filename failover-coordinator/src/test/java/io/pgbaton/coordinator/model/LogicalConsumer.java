@@ -36,14 +36,10 @@ final class LogicalConsumer {
     private static boolean allConfirm(World world, int primary, String setting, Wal record) {
         return setting.isEmpty()
                 || Arrays.stream(setting.replace("\"", "").split(", ", -1))
-                        .allMatch(
-                                slot ->
-                                        IntStream.range(0, world.nodes.length)
-                                                .anyMatch(
-                                                        standby ->
-                                                                confirms(
-                                                                        world, primary, standby,
-                                                                        slot, record)));
+                        .allMatch(slot ->
+                                IntStream.range(0, world.nodes.length)
+                                        .anyMatch(standby ->
+                                                confirms(world, primary, standby, slot, record)));
     }
 
     /** A new slot starts at the primary's last checkpoint, whatever its standby has received. */

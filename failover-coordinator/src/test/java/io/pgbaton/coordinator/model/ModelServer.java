@@ -203,13 +203,11 @@ final class ModelServer {
         Matcher asked = BATON.matcher(sql);
         if (asked.find()) {
             Baton baton = new Baton(new Epoch(Long.parseLong(asked.group(1))), asked.group(2));
-            return look(
-                    s ->
-                            Reply.is(
-                                    s.state().standby
-                                            && SiteObservations.batons(
-                                                            s.world.cluster, s.state().log)
-                                                    .contains(baton)));
+            return look(s ->
+                    Reply.is(
+                            s.state().standby
+                                    && SiteObservations.batons(s.world.cluster, s.state().log)
+                                            .contains(baton)));
         }
         return null;
     }
@@ -219,14 +217,13 @@ final class ModelServer {
             return look(s -> Reply.is(isFree(s)));
         }
         if (sql.startsWith("with others as materialized")) {
-            return quiet(
-                    s -> {
-                        int ended =
-                                s.has(Fix.SESSIONS_END_OTHERS)
-                                        ? s.world.endOthers(s.node, s.proc.id(), s.call.session())
-                                        : 0;
-                        return Reply.is(ended == 0);
-                    });
+            return quiet(s -> {
+                int ended =
+                        s.has(Fix.SESSIONS_END_OTHERS)
+                                ? s.world.endOthers(s.node, s.proc.id(), s.call.session())
+                                : 0;
+                return Reply.is(ended == 0);
+            });
         }
         if (sql.equals("set synchronous_commit = local")
                 || sql.startsWith("select pgbaton.terminate_clients()")) {
@@ -261,12 +258,11 @@ final class ModelServer {
         }
         if (sql.contains("as delays")) {
             // The model has neither replay delays nor operators who pause replay.
-            return look(
-                    s ->
-                            Reply.row(
-                                    "paused,delays",
-                                    s.state().pauseAsked && !s.state().limitTooLow() ? "t" : "f",
-                                    "f"));
+            return look(s ->
+                    Reply.row(
+                            "paused,delays",
+                            s.state().pauseAsked && !s.state().limitTooLow() ? "t" : "f",
+                            "f"));
         }
         if (sql.contains("as receivers")) {
             return waits(OnTimeout.FAILS, ModelServer::handshake);
@@ -276,15 +272,14 @@ final class ModelServer {
                     s -> Reply.row("received,replayed,waits", end(s), end(s), "RecoveryWalStream"));
         }
         if (sql.contains("as delayed")) {
-            return look(
-                    s ->
-                            Reply.row(
-                                    "system,version,delayed,replayed,limits",
-                                    "7",
-                                    "170011",
-                                    "f",
-                                    end(s),
-                                    s.state().highLimit ? "200" : "100"));
+            return look(s ->
+                    Reply.row(
+                            "system,version,delayed,replayed,limits",
+                            "7",
+                            "170011",
+                            "f",
+                            end(s),
+                            s.state().highLimit ? "200" : "100"));
         }
         if (sql.contains("greatest(pg_last_wal_receive_lsn()")) {
             return look(s -> WalResponses.position(s.state().log, reportsMarkersTruthfully(s)));
@@ -422,15 +417,14 @@ final class ModelServer {
         Matcher slots = SLOTS.matcher(sql);
         if (sql.startsWith("select pg_create_physical_replication_slot") && slots.find()) {
             int epoch = Integer.parseInt(slots.group(1));
-            return quiet(
-                    s -> {
-                        Node node = s.change();
-                        if (node.slots != epoch && s.world.cluster.setup.consumer()) {
-                            node.slotsStart = node.log;
-                        }
-                        node.slots = epoch;
-                        return Reply.none("created");
-                    });
+            return quiet(s -> {
+                Node node = s.change();
+                if (node.slots != epoch && s.world.cluster.setup.consumer()) {
+                    node.slotsStart = node.log;
+                }
+                node.slots = epoch;
+                return Reply.none("created");
+            });
         }
         Matcher marker = EPOCH.matcher(sql);
         if (sql.startsWith("insert into pgbaton.epoch") && marker.find()) {
@@ -441,13 +435,10 @@ final class ModelServer {
             return loud(s -> write(s, Wal.Kind.OWN, s.state().log.epoch));
         }
         if (sql.equals("select pg_current_wal_flush_lsn()::text")) {
-            return look(
-                    s -> {
-                        boolean standstill =
-                                s.proc.execution().task().what() == Task.What.SWITCH_OVER;
-                        return Reply.one(
-                                standstill && !s.has(Fix.HANDOVER_AT_END) ? "0/1" : end(s));
-                    });
+            return look(s -> {
+                boolean standstill = s.proc.execution().task().what() == Task.What.SWITCH_OVER;
+                return Reply.one(standstill && !s.has(Fix.HANDOVER_AT_END) ? "0/1" : end(s));
+            });
         }
         return Walsenders.read(sql);
     }

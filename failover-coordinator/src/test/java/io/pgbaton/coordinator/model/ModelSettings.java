@@ -128,11 +128,10 @@ final class ModelSettings {
      */
     static ModelServer.@Nullable Statement read(String sql) {
         if (sql.equals("select pg_reload_conf()")) {
-            return ModelServer.quiet(
-                    s -> {
-                        s.change().reloadAsked = true;
-                        return Reply.is(true);
-                    });
+            return ModelServer.quiet(s -> {
+                s.change().reloadAsked = true;
+                return Reply.is(true);
+            });
         }
         if (sql.startsWith("select current_setting('primary_conninfo') = ''")) {
             return ModelServer.waits(
@@ -202,12 +201,11 @@ final class ModelSettings {
             return ModelServer.look(s -> Reply.one("2026-01-01 00:00:00+00"));
         }
         if (sql.contains("as standby, clock_timestamp()")) {
-            return ModelServer.look(
-                    s ->
-                            Reply.row(
-                                    "standby,now",
-                                    s.state().standby ? "t" : "f",
-                                    "2026-01-01 00:00:00+00"));
+            return ModelServer.look(s ->
+                    Reply.row(
+                            "standby,now",
+                            s.state().standby ? "t" : "f",
+                            "2026-01-01 00:00:00+00"));
         }
         if (sql.startsWith("select clock_timestamp()::text, case when exists")) {
             return ModelServer.look(s -> Reply.row("now,ended", "2026-01-01 00:00:00+00", "0"));

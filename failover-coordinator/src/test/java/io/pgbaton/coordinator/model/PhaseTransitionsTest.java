@@ -134,11 +134,10 @@ class PhaseTransitionsTest {
     }
 
     private Scenario watched(Scenario scenario, Predicate<World> until) {
-        return scenario.until(
-                world -> {
-                    trail.saw(world);
-                    return until.test(world);
-                });
+        return scenario.until(world -> {
+            trail.saw(world);
+            return until.test(world);
+        });
     }
 
     private void replay(World start, List<Move> moves) {

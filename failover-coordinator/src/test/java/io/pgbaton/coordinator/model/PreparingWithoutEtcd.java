@@ -69,11 +69,10 @@ final class PreparingWithoutEtcd {
                 .forEach(
                         node -> nodes.put(node.name(), new LocalTopology.Address(node.name(), "")));
         return world.etcd.epochs().stream()
-                .filter(
-                        record ->
-                                record.outcome().sealed()
-                                        && record.rule() != null
-                                        && record.rule().primary().equals(name))
+                .filter(record ->
+                        record.outcome().sealed()
+                                && record.rule() != null
+                                && record.rule().primary().equals(name))
                 .map(EpochRecord::epoch)
                 .max(Comparator.naturalOrder())
                 .map(epoch -> new LocalTopology(epoch, name, SYSTEM, nodes, null))

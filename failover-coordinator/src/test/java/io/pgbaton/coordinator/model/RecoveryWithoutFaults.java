@@ -62,16 +62,14 @@ final class RecoveryWithoutFaults {
         private static boolean halfPromoted(World site) {
             return !site.cluster.has(site.primary())
                     && Quorum.unsealed(site.etcd.topology(), site.etcd.epochs()).stream()
-                            .anyMatch(
-                                    record -> {
-                                        int node =
-                                                site.cluster.index(
-                                                        Objects.requireNonNull(record.rule())
-                                                                .primary());
-                                        return ModelDecider.serves(site, node)
-                                                && !site.nodes[node].log.promotedIn(
-                                                        (int) record.epoch().number());
-                                    });
+                            .anyMatch(record -> {
+                                int node =
+                                        site.cluster.index(
+                                                Objects.requireNonNull(record.rule()).primary());
+                                return ModelDecider.serves(site, node)
+                                        && !site.nodes[node].log.promotedIn(
+                                                (int) record.epoch().number());
+                            });
         }
 
         List<String> steps() {
@@ -238,11 +236,10 @@ final class RecoveryWithoutFaults {
     private End end() {
         List<Cluster> serving =
                 sites.stream()
-                        .filter(
-                                site -> {
-                                    world.selectSite(site);
-                                    return serves();
-                                })
+                        .filter(site -> {
+                            world.selectSite(site);
+                            return serves();
+                        })
                         .toList();
         boolean serves = serving.size() == 1;
         world.selectSite(serves ? serving.getFirst() : sites.getFirst());

@@ -143,11 +143,8 @@ record SearchConfiguration(
      */
     private Stream<SearchConfiguration> byKilled() {
         return setup.nodes().reversed().stream()
-                .map(
-                        node ->
-                                only(
-                                        " of " + node,
-                                        move -> killsOnly(move, setup.nodes().indexOf(node))));
+                .map(node ->
+                        only(" of " + node, move -> killsOnly(move, setup.nodes().indexOf(node))));
     }
 
     /** Returns whether a move kills no node other than this one. */

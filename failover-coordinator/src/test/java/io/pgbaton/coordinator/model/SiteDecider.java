@@ -189,16 +189,10 @@ final class SiteDecider {
             case REPLACED -> replaced(world, roleInputs);
             case FOLLOWS ->
                     takes(world, roleInputs)
-                            .or(
-                                    () ->
-                                            world.etcd
-                                                    .open()
-                                                    .map(
-                                                            open ->
-                                                                    task(
-                                                                            world,
-                                                                            Task.What
-                                                                                    .STOP_AWAITING)))
+                            .or(() ->
+                                    world.etcd
+                                            .open()
+                                            .map(open -> task(world, Task.What.STOP_AWAITING)))
                             .or(() -> follow(world, world.etcd.topology().epoch()));
         };
     }

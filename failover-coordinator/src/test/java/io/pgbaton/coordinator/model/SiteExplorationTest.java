@@ -74,10 +74,9 @@ class SiteExplorationTest {
                         MOVE.kills(1),
                         staysDown
                                 .and(V_LAGS)
-                                .and(
-                                        move ->
-                                                SearchConfiguration.killsOnly(move, P)
-                                                        && !begins(move, AFTERWARDS))),
+                                .and(move ->
+                                        SearchConfiguration.killsOnly(move, P)
+                                                && !begins(move, AFTERWARDS))),
                 race("two leases", MOVE.leases(2), staysDown),
                 race(
                         "a kill, a lease and a cut",

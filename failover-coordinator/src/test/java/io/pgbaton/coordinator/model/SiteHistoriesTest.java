@@ -73,10 +73,9 @@ class SiteHistoriesTest {
         long moves = log.epoch / 1000;
         boolean kept =
                 end.trace().stream()
-                        .anyMatch(
-                                move ->
-                                        move instanceof Move.Begin(Task task, int _)
-                                                && task.what() == Task.What.KEEP);
+                        .anyMatch(move ->
+                                move instanceof Move.Begin(Task task, int _)
+                                        && task.what() == Task.What.KEEP);
         if (moves > 0) {
             return moves == 1 ? "moved" : "moved and back";
         }

@@ -141,11 +141,10 @@ final class SiteObservations {
         }
         SiteRecord record = world.etcd.site().witnessedBy(witnesses).withAstray(diverged);
         return left(world)
-                .map(
-                        fork ->
-                                record.withBranchPoint(
-                                        witnesses.keySet(),
-                                        new SiteRecord.BranchPoint(Epoch.FIRST, fork, false)))
+                .map(fork ->
+                        record.withBranchPoint(
+                                witnesses.keySet(),
+                                new SiteRecord.BranchPoint(Epoch.FIRST, fork, false)))
                 .orElse(record);
     }
 

@@ -46,10 +46,8 @@ final class SiteTasks {
             case STOP_AWAITING -> site.deleteBatonWait();
             case TAKE ->
                     taking.claim(new Baton(epoch(seen), sites.here()), task.node())
-                            .ifPresent(
-                                    claimed ->
-                                            taking.beginTakeover(
-                                                    claimed, seen.subList(1, seen.size())));
+                            .ifPresent(claimed ->
+                                    taking.beginTakeover(claimed, seen.subList(1, seen.size())));
             case REPLACED -> site.record(record -> record.replaced(epoch(seen)));
             case FOLLOW ->
                     site.adoptOtherSitesTopology(

@@ -410,14 +410,13 @@ final class World {
                 .append(etcd.topology().rule());
         text.append(" pending ").append(etcd.topology().pending());
         etcd.open()
-                .ifPresent(
-                        j ->
-                                text.append(" | journal ")
-                                        .append(j.epoch())
-                                        .append(' ')
-                                        .append(j.phase())
-                                        .append(j.handingOverSite() ? " gives" : "")
-                                        .append(j.awaitingBaton() ? " awaits" : ""));
+                .ifPresent(j ->
+                        text.append(" | journal ")
+                                .append(j.epoch())
+                                .append(' ')
+                                .append(j.phase())
+                                .append(j.handingOverSite() ? " gives" : "")
+                                .append(j.awaitingBaton() ? " awaits" : ""));
         text.append(" | token ").append(etcd.token()).append('\n');
     }
 

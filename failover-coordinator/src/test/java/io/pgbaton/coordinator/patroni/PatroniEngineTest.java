@@ -58,15 +58,13 @@ class PatroniEngineTest {
         engine.runRound(fixture.topology("pg1"), open);
 
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(fixture.reported)
-                                        .filteredOn(AlertOpened.class::isInstance)
-                                        .singleElement()
-                                        .extracting(event -> ((AlertOpened) event).text())
-                                        .asString()
-                                        .contains(
-                                                "pg2 is Patroni's leader, but rejects the login of m: no entry"));
+        await().untilAsserted(() ->
+                assertThat(fixture.reported)
+                        .filteredOn(AlertOpened.class::isInstance)
+                        .singleElement()
+                        .extracting(event -> ((AlertOpened) event).text())
+                        .asString()
+                        .contains("pg2 is Patroni's leader, but rejects the login of m: no entry"));
 
         // When
         letsIn = true;
@@ -74,10 +72,8 @@ class PatroniEngineTest {
 
         // Then
         assertThat(fixture.journalStore.topology()).map(Topology::primary).contains("pg2");
-        await().untilAsserted(
-                        () ->
-                                assertThat(fixture.reported)
-                                        .hasAtLeastOneElementOfType(AlertResolved.class));
+        await().untilAsserted(() ->
+                assertThat(fixture.reported).hasAtLeastOneElementOfType(AlertResolved.class));
     }
 
     @Test
@@ -92,11 +88,10 @@ class PatroniEngineTest {
 
         // When
         fixture.pass(Duration.ofHours(1));
-        await().until(
-                        () -> {
-                            engine.runRound(fixture.topology("pg1"), open);
-                            return fixture.journalStore.openJournal().isEmpty();
-                        });
+        await().until(() -> {
+            engine.runRound(fixture.topology("pg1"), open);
+            return fixture.journalStore.openJournal().isEmpty();
+        });
 
         // Then
         assertThat(fixture.reported)
@@ -119,14 +114,13 @@ class PatroniEngineTest {
                 Epochs.begin(fixture.journalStore, "pg1", "dead: a test", DeciderFixture.NOW));
 
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(fixture.reported)
-                                        .filteredOn(AlertOpened.class::isInstance)
-                                        .singleElement()
-                                        .extracting(event -> ((AlertOpened) event).text())
-                                        .asString()
-                                        .endsWith("patronictl resume orders"));
+        await().untilAsserted(() ->
+                assertThat(fixture.reported)
+                        .filteredOn(AlertOpened.class::isInstance)
+                        .singleElement()
+                        .extracting(event -> ((AlertOpened) event).text())
+                        .asString()
+                        .endsWith("patronictl resume orders"));
     }
 
     private PatroniEngine engine() {

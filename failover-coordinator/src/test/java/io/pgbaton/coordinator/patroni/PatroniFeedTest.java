@@ -60,11 +60,10 @@ class PatroniFeedTest {
             // Then
             assertThat(shut.currentState()).isEmpty();
             assertThat(shut.accessError())
-                    .hasValueSatisfying(
-                            reported ->
-                                    assertThat(reported)
-                                            .contains("permission denied")
-                                            .endsWith("--prefix=true read /service/shop/"));
+                    .hasValueSatisfying(reported ->
+                            assertThat(reported)
+                                    .contains("permission denied")
+                                    .endsWith("--prefix=true read /service/shop/"));
         }
     }
 

@@ -47,7 +47,8 @@ final class PatroniKeys {
                 """
                 {"version":"4.0.7","conn_url":"postgres://%s:5432/postgres",\
                 "api_url":"http://%s:8008/patroni","state":"%s","role":"%s",\
-                "xlog_location":83886408,"timeline":3%s}"""
+                "xlog_location":83886408,"timeline":3%s}\
+                """
                         .formatted(address, address, state, role, more));
     }
 

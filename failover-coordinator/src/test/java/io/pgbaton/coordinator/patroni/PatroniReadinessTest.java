@@ -51,12 +51,8 @@ class PatroniReadinessTest {
         look();
 
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(fixture.reported)
-                                        .hasSize(2)
-                                        .last()
-                                        .isInstanceOf(AlertResolved.class));
+        await().untilAsserted(() ->
+                assertThat(fixture.reported).hasSize(2).last().isInstanceOf(AlertResolved.class));
     }
 
     private void look() {

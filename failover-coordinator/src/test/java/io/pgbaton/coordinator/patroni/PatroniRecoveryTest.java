@@ -107,11 +107,9 @@ class PatroniRecoveryTest {
     /** Checks Patroni's keys once, without waiting for a leader. */
     private Found look() {
         // Not all of Patroni's values are JSON, so they are stored verbatim.
-        patroni.keys.forEach(
-                (key, value) ->
-                        store.put(
-                                new Key<>("/service/orders/" + key, RawValue.class),
-                                new RawValue(value)));
+        patroni.keys.forEach((key, value) ->
+                store.put(
+                        new Key<>("/service/orders/" + key, RawValue.class), new RawValue(value)));
         NodeDialer dialer = (address, login, timeout) -> new Writing();
         RecoveryContext context =
                 TestContexts.recovery(

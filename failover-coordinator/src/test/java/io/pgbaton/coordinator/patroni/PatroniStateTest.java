@@ -135,7 +135,8 @@ class PatroniStateTest {
         patroni.keys.put(
                 "failover",
                 """
-                {"leader":"pg1","member":"pg2","scheduled_at":"2026-12-01T13:00:00+01:00"}""");
+                {"leader":"pg1","member":"pg2","scheduled_at":"2026-12-01T13:00:00+01:00"}\
+                """);
 
         // When
         PatroniState.Move move = Objects.requireNonNull(patroni.state().move());

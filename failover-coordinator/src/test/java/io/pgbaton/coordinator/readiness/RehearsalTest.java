@@ -48,13 +48,12 @@ class RehearsalTest {
         // Then
         assertThat(defects.orElseThrow())
                 .singleElement()
-                .satisfies(
-                        found -> {
-                            assertThat(found.weight()).isEqualTo(ReadinessFinding.Weight.STUCK);
-                            assertThat(found.text())
-                                    .startsWith("cannot store a setting")
-                                    .contains("permission denied");
-                        });
+                .satisfies(found -> {
+                    assertThat(found.weight()).isEqualTo(ReadinessFinding.Weight.STUCK);
+                    assertThat(found.text())
+                            .startsWith("cannot store a setting")
+                            .contains("permission denied");
+                });
     }
 
     /** A higher promise comes from a newer decider, and is reported elsewhere. */

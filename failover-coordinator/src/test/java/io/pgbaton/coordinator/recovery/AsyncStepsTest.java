@@ -64,13 +64,12 @@ class AsyncStepsTest {
     @Test
     void shouldHaveRepointedAllStandbysWhenARunEndsWithoutAMarker() {
         // Given
-        dialer.instead(
-                s -> {
-                    if (s.is("r2", "insert into pgbaton.epoch")) {
-                        throw new NodeException(NodeException.Kind.BROKEN, null, "gone");
-                    }
-                    return null;
-                });
+        dialer.instead(s -> {
+            if (s.is("r2", "insert into pgbaton.epoch")) {
+                throw new NodeException(NodeException.Kind.BROKEN, null, "gone");
+            }
+            return null;
+        });
 
         // When
         Outcome outcome = failOver();

@@ -130,12 +130,11 @@ class EmptyNamesTest {
         assertThat(dialer.seen())
                 .filteredOn(s -> s.sql().equals(EMPTY))
                 .isNotEmpty()
-                .allSatisfy(
-                        s -> {
-                            assertThat(s.node()).isEqualTo("r2");
-                            assertThat(s.phase()).isEqualTo(RecoveryPhase.PROMOTING);
-                            assertThat(journaled(s).n()).isZero();
-                        });
+                .allSatisfy(s -> {
+                    assertThat(s.node()).isEqualTo("r2");
+                    assertThat(s.phase()).isEqualTo(RecoveryPhase.PROMOTING);
+                    assertThat(journaled(s).n()).isZero();
+                });
         assertThat(alone.journalStore.topology().orElseThrow().rule().n()).isZero();
     }
 

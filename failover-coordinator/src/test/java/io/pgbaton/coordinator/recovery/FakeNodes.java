@@ -120,12 +120,11 @@ public final class FakeNodes implements NodeDialer {
 
         private Rows settings(Set<String> names) {
             List<List<@Nullable String>> rows = new ArrayList<>();
-            node.files.forEach(
-                    (name, value) -> {
-                        if (names.contains(name)) {
-                            rows.add(List.of(name, value));
-                        }
-                    });
+            node.files.forEach((name, value) -> {
+                if (names.contains(name)) {
+                    rows.add(List.of(name, value));
+                }
+            });
             return new Rows(List.of("name", "setting"), rows);
         }
 

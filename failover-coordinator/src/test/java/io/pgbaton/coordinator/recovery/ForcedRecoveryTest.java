@@ -65,12 +65,11 @@ class ForcedRecoveryTest {
         assertThat(fixture.journalStore.requests().failover().orElseThrow().runsIn(new Epoch(2)))
                 .isTrue();
         assertThat(record(2).journal())
-                .satisfies(
-                        journal ->
-                                assertThat(journal.reason())
-                                        .isEqualTo(
-                                                "forced by ann, accepting the loss of commits that exist only on r3: it"
-                                                        + " burns"));
+                .satisfies(journal ->
+                        assertThat(journal.reason())
+                                .isEqualTo(
+                                        "forced by ann, accepting the loss of commits that exist only on r3: it"
+                                                + " burns"));
         assertThat(fixture.reported)
                 .hasAtLeastOneElementOfType(RecoveryStarted.class)
                 .filteredOn(RecoveryStarted.class::isInstance)
@@ -126,17 +125,14 @@ class ForcedRecoveryTest {
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
         assertThat(fixture.journalStore.topology().orElseThrow().epoch()).isEqualTo(open.epoch());
         assertThat(Objects.requireNonNull(record(2).journal()).steps())
-                .anySatisfy(
-                        step -> {
-                            assertThat(step.name()).isEqualTo("ordered");
-                            assertThat(step.detail()).contains("forced by ann");
-                        });
+                .anySatisfy(step -> {
+                    assertThat(step.name()).isEqualTo("ordered");
+                    assertThat(step.detail()).contains("forced by ann");
+                });
         assertThat(fixture.reported)
                 .filteredOn(RecoveryAdvanced.class::isInstance)
-                .anySatisfy(
-                        event ->
-                                assertThat(((RecoveryAdvanced) event).detail())
-                                        .contains("forced by ann"));
+                .anySatisfy(event ->
+                        assertThat(((RecoveryAdvanced) event).detail()).contains("forced by ann"));
     }
 
     /** I10: an epoch never has two candidates. */

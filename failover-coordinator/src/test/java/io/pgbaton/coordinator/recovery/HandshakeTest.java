@@ -118,14 +118,13 @@ class HandshakeTest {
     @Test
     void I4_shouldNotCountAVoterThatIsBeingPromoted() {
         // Given
-        dialer.instead(
-                s -> {
-                    if (s.is("r3", ASK)) {
-                        throw new NodeException(
-                                NodeException.Kind.SQL, "55000", "standby promotion is ongoing");
-                    }
-                    return null;
-                });
+        dialer.instead(s -> {
+            if (s.is("r3", ASK)) {
+                throw new NodeException(
+                        NodeException.Kind.SQL, "55000", "standby promotion is ongoing");
+            }
+            return null;
+        });
 
         // Then
         assertThatExceptionOfType(NodeException.class).isThrownBy(this::revoke);
@@ -171,23 +170,17 @@ class HandshakeTest {
     }
 
     private void says(String pause, int receivers, String event) {
-        dialer.instead(
-                s ->
-                        s.is("r3", "as receivers")
-                                ? new Rows(
+        dialer.instead(s ->
+                s.is("r3", "as receivers")
+                        ? new Rows(
+                                List.of("standby", "pause", "receivers", "waits", "blocked"),
+                                List.of(
                                         List.of(
-                                                "standby",
-                                                "pause",
-                                                "receivers",
-                                                "waits",
-                                                "blocked"),
-                                        List.of(
-                                                List.of(
-                                                        "t",
-                                                        pause,
-                                                        Integer.toString(receivers),
-                                                        event,
-                                                        "f")))
-                                : null);
+                                                "t",
+                                                pause,
+                                                Integer.toString(receivers),
+                                                event,
+                                                "f")))
+                        : null);
     }
 }

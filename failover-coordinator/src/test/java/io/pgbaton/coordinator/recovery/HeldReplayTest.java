@@ -112,11 +112,10 @@ class HeldReplayTest {
      * Returns the {@link Followers} of the new primary r2, which left timeline 1 at the given fork.
      */
     private Followers followers(String fork) {
-        dialer.instead(
-                s ->
-                        s.is("r3", "as receiving")
-                                ? new Rows(List.of("receiving"), List.of(List.of("f")))
-                                : null);
+        dialer.instead(s ->
+                s.is("r3", "as receiving")
+                        ? new Rows(List.of("receiving"), List.of(List.of("f")))
+                        : null);
         WalHistory history =
                 new WalHistory(
                         List.of(new Marker(Epoch.FIRST, "r1", Lsn.parse("0/2000000"))),

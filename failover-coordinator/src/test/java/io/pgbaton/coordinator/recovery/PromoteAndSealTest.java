@@ -103,16 +103,12 @@ class PromoteAndSealTest {
         promoted("0/2FFFFF0");
         List<RecoveryPhase> phases = new ArrayList<>();
         RecordingDialer dialer = new RecordingDialer(fixture.nodes, fixture.store);
-        dialer.instead(
-                s -> {
-                    if (s.is("r2", "alter system set synchronous_standby_names")) {
-                        fixture.journalStore
-                                .openJournal()
-                                .map(Journal::phase)
-                                .ifPresent(phases::add);
-                    }
-                    return null;
-                });
+        dialer.instead(s -> {
+            if (s.is("r2", "alter system set synchronous_standby_names")) {
+                fixture.journalStore.openJournal().map(Journal::phase).ifPresent(phases::add);
+            }
+            return null;
+        });
         Journal open = promoting();
 
         // When
@@ -127,15 +123,14 @@ class PromoteAndSealTest {
     void shouldArmACandidateWhosePromotionIsUnderWay() {
         // Given
         RecordingDialer dialer = new RecordingDialer(fixture.nodes, fixture.store);
-        dialer.instead(
-                s -> {
-                    if (s.is("r2", "select pg_wal_replay_pause()")) {
-                        promoted("0/2FFFFF0");
-                        throw new NodeException(
-                                NodeException.Kind.SQL, "55000", "standby promotion is ongoing");
-                    }
-                    return null;
-                });
+        dialer.instead(s -> {
+            if (s.is("r2", "select pg_wal_replay_pause()")) {
+                promoted("0/2FFFFF0");
+                throw new NodeException(
+                        NodeException.Kind.SQL, "55000", "standby promotion is ongoing");
+            }
+            return null;
+        });
         Journal open = promoting();
 
         // When

@@ -110,13 +110,12 @@ public final class RecordingDialer implements NodeDialer {
     }
 
     private void fail(String node, String what, NodeException.Kind how) {
-        instead(
-                s -> {
-                    if (s.is(node, what)) {
-                        throw new NodeException(how, null, what + ": " + how);
-                    }
-                    return null;
-                });
+        instead(s -> {
+            if (s.is(node, what)) {
+                throw new NodeException(how, null, what + ": " + how);
+            }
+            return null;
+        });
     }
 
     public List<Statement> seen() {

@@ -91,11 +91,10 @@ class RecoveryOrderTest {
     @Test
     void I6_shouldNotSealIfNoStandbyReportsTheMarkerFlushed() {
         // Given
-        dialer.instead(
-                s ->
-                        s.is("r2", "flush_lsn >=")
-                                ? new Rows(List.of("application_name"), List.of())
-                                : null);
+        dialer.instead(s ->
+                s.is("r2", "flush_lsn >=")
+                        ? new Rows(List.of("application_name"), List.of())
+                        : null);
 
         // When
         Outcome outcome = failOver();
@@ -199,13 +198,12 @@ class RecoveryOrderTest {
     @Test
     void I11_shouldSkipANodeWhosePromiseWasRaisedBeforeItWasLocked() {
         // Given
-        dialer.instead(
-                s -> {
-                    if (s.is("r3", "pg_try_advisory_lock")) {
-                        fixture.r3.files.put("pgbaton.promised", "2_999");
-                    }
-                    return null;
-                });
+        dialer.instead(s -> {
+            if (s.is("r3", "pg_try_advisory_lock")) {
+                fixture.r3.files.put("pgbaton.promised", "2_999");
+            }
+            return null;
+        });
 
         // When
         failOver();
@@ -267,13 +265,12 @@ class RecoveryOrderTest {
     @Test
     void I13_shouldRepointNoStandbyToANodeThatAcceptsWritesOnTheOldTimeline() {
         // Given
-        dialer.instead(
-                s ->
-                        s.is("r2", "as segment")
-                                ? new Rows(
-                                        List.of("standby", "segment"),
-                                        List.of(List.of("f", "000000010000000000000003")))
-                                : null);
+        dialer.instead(s ->
+                s.is("r2", "as segment")
+                        ? new Rows(
+                                List.of("standby", "segment"),
+                                List.of(List.of("f", "000000010000000000000003")))
+                        : null);
 
         // When
         Outcome outcome = failOver();

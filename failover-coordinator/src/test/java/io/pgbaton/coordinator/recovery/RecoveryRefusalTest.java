@@ -144,15 +144,14 @@ class RecoveryRefusalTest {
         LivingPrimary r1 = new LivingPrimary(fixture.nodes);
         RecordingDialer all = new RecordingDialer(r1, fixture.store);
         AtomicBoolean fenced = new AtomicBoolean();
-        all.instead(
-                s -> {
-                    if (s.is("r3", Statement.CONNECT)) {
-                        await().until(() -> fenced.get() || r1.fenced());
-                        fenced.set(true);
-                        throw new NodeException(NodeException.Kind.REFUSED, null, "refused");
-                    }
-                    return null;
-                });
+        all.instead(s -> {
+            if (s.is("r3", Statement.CONNECT)) {
+                await().until(() -> fenced.get() || r1.fenced());
+                fenced.set(true);
+                throw new NodeException(NodeException.Kind.REFUSED, null, "refused");
+            }
+            return null;
+        });
 
         // When
         Outcome outcome = failOver(all);
@@ -184,13 +183,12 @@ class RecoveryRefusalTest {
     void I14_shouldCompleteAnOpenJournalOnceTheLostVoterIsBack() {
         // Given
         AtomicBoolean back = new AtomicBoolean();
-        dialer.instead(
-                s -> {
-                    if (s.is("r3", Statement.CONNECT) && !back.get()) {
-                        throw new NodeException(NodeException.Kind.REFUSED, null, "refused");
-                    }
-                    return null;
-                });
+        dialer.instead(s -> {
+            if (s.is("r3", Statement.CONNECT) && !back.get()) {
+                throw new NodeException(NodeException.Kind.REFUSED, null, "refused");
+            }
+            return null;
+        });
         failOver(dialer);
         back.set(true);
 
@@ -205,13 +203,12 @@ class RecoveryRefusalTest {
 
     /** Runs an action when a matching statement is sent, before the node receives it. */
     private void beforeStatement(Predicate<Statement> when, Runnable action) {
-        dialer.instead(
-                s -> {
-                    if (when.test(s)) {
-                        action.run();
-                    }
-                    return null;
-                });
+        dialer.instead(s -> {
+            if (when.test(s)) {
+                action.run();
+            }
+            return null;
+        });
     }
 
     private Outcome failOver(NodeDialer nodes) {

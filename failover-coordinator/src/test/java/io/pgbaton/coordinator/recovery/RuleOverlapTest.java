@@ -48,10 +48,8 @@ class RuleOverlapTest {
         assertThat(dialer.seen())
                 .filteredOn(s -> s.sql().startsWith(NAMES) || s.sql().contains("flush_lsn"))
                 .hasSizeGreaterThanOrEqualTo(2)
-                .allSatisfy(
-                        s ->
-                                assertThat(s.topology().rules())
-                                        .containsExactly(rule(before), rule(n)));
+                .allSatisfy(s ->
+                        assertThat(s.topology().rules()).containsExactly(rule(before), rule(n)));
         assertThat(fixture.journalStore.topology().orElseThrow().rules()).containsExactly(rule(n));
     }
 
@@ -79,12 +77,11 @@ class RuleOverlapTest {
         // Given
         Topology topology = standing(1);
         dialer.answer("r1", "current_setting('synchronous_standby_names') = ''", "f");
-        dialer.instead(
-                s ->
-                        s.is("r1", "current_setting('synchronous_standby_names') = 'ANY")
-                                        && s.login().applicationName().equals("pgbaton-look")
-                                ? new Rows(List.of("value"), List.of(List.of("f")))
-                                : null);
+        dialer.instead(s ->
+                s.is("r1", "current_setting('synchronous_standby_names') = 'ANY")
+                                && s.login().applicationName().equals("pgbaton-look")
+                        ? new Rows(List.of("value"), List.of(List.of("f")))
+                        : null);
         dialer.answer("r1", CONFIRMED, "t");
 
         // When

@@ -63,10 +63,9 @@ class StorageCheckTest {
         assertThat(report.to()).isEqualTo("r2");
         assertThat(report.failedChecks())
                 .singleElement()
-                .satisfies(
-                        check -> {
-                            assertThat(check.name()).isEqualTo("room");
-                            assertThat(check.detail()).contains("r1=");
-                        });
+                .satisfies(check -> {
+                    assertThat(check.name()).isEqualTo("room");
+                    assertThat(check.detail()).contains("r1=");
+                });
     }
 }

@@ -28,10 +28,9 @@ class DisturbedSwitchoverTest {
     private final WritelessPrimary pg1 = new WritelessPrimary("onDiskFull: alert");
     private final DeciderFixture fixture = pg1.fixture.healthy();
     private final RecoveryContext context =
-            fixture.context.withDialer(
-                    (address, login, timeout) -> {
-                        throw new NodeException(NodeException.Kind.SILENT, null, "no answer");
-                    });
+            fixture.context.withDialer((address, login, timeout) -> {
+                throw new NodeException(NodeException.Kind.SILENT, null, "no answer");
+            });
     private final ReadinessWatch readiness =
             new ReadinessWatch(context, () -> 0, new RoutineLogins(() -> 0));
     private long nanos;

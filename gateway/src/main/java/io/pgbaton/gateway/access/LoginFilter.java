@@ -78,16 +78,15 @@ class LoginFilter {
     /** Handles both the start of a login and the provider's redirect back. */
     private void signInAtProvider(RoutingContext request) {
         oidc.identify(request)
-                .chain(
-                        login -> {
-                            if (login.isPresent()) {
-                                redirect(request, "./");
-                                return Uni.createFrom().voidItem();
-                            }
-                            return oidc.redirectToProvider(request)
-                                    .invoke(() -> request.response().end())
-                                    .replaceWithVoid();
-                        })
+                .chain(login -> {
+                    if (login.isPresent()) {
+                        redirect(request, "./");
+                        return Uni.createFrom().voidItem();
+                    }
+                    return oidc.redirectToProvider(request)
+                            .invoke(() -> request.response().end())
+                            .replaceWithVoid();
+                })
                 .subscribe()
                 .with(_ -> {}, failure -> fail(request, failure));
     }

@@ -34,11 +34,9 @@ public final class OidcConfigSource implements ConfigSourceFactory {
     public Iterable<ConfigSource> getConfigSources(ConfigSourceContext context) {
         try {
             Map<String, String> settings =
-                    translate(
-                            name ->
-                                    Optional.ofNullable(
-                                                    context.getValue("pgbaton." + name).getValue())
-                                            .filter(value -> !value.isBlank()));
+                    translate(name ->
+                            Optional.ofNullable(context.getValue("pgbaton." + name).getValue())
+                                    .filter(value -> !value.isBlank()));
             return List.of(new PropertiesConfigSource(settings, "pgbaton.oidc", ORDINAL));
         } catch (IllegalArgumentException e) {
             throw new ConfigValidationException(
@@ -92,11 +90,10 @@ public final class OidcConfigSource implements ConfigSourceFactory {
         quarkus.put("quarkus.oidc.authentication.force-redirect-https-scheme", proxied);
         quarkus.put("quarkus.oidc.authentication.cookie-force-secure", proxied);
         setting.apply("oidc.ca-file")
-                .ifPresent(
-                        file -> {
-                            quarkus.put("quarkus.tls.oidc.trust-store.pem.certs", file);
-                            quarkus.put("quarkus.oidc.tls.tls-configuration-name", "oidc");
-                        });
+                .ifPresent(file -> {
+                    quarkus.put("quarkus.tls.oidc.trust-store.pem.certs", file);
+                    quarkus.put("quarkus.oidc.tls.tls-configuration-name", "oidc");
+                });
         return quarkus;
     }
 
@@ -104,12 +101,11 @@ public final class OidcConfigSource implements ConfigSourceFactory {
             Function<String, Optional<String>> setting, String name, Function<String, T> parser) {
         String value =
                 setting.apply("oidc." + name)
-                        .orElseThrow(
-                                () ->
-                                        new IllegalArgumentException(
-                                                "pgbaton.oidc."
-                                                        + name
-                                                        + " is required for single sign-on; see docs/install/security.md"));
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        "pgbaton.oidc."
+                                                + name
+                                                + " is required for single sign-on; see docs/install/security.md"));
         try {
             return parser.apply(value);
         } catch (IllegalArgumentException | UnusablePasswordFile e) {

@@ -75,11 +75,9 @@ class OidcLogins {
     /** Deletes the session from the browser. */
     void signOut(RoutingContext request) {
         sessionCookies(request)
-                .forEach(
-                        name ->
-                                request.response()
-                                        .addCookie(
-                                                Cookie.cookie(name, "").setPath("/").setMaxAge(0)));
+                .forEach(name ->
+                        request.response()
+                                .addCookie(Cookie.cookie(name, "").setPath("/").setMaxAge(0)));
     }
 
     private static List<String> sessionCookies(RoutingContext request) {

@@ -59,12 +59,11 @@ class TokenLogins {
         service.requireLoaded();
         ApiToken named =
                 verify(secret)
-                        .orElseThrow(
-                                () ->
-                                        new Problem(
-                                                401,
-                                                "invalid token",
-                                                "The token is unknown, has expired or was revoked; see: pgbaton tokens"));
+                        .orElseThrow(() ->
+                                new Problem(
+                                        401,
+                                        "invalid token",
+                                        "The token is unknown, has expired or was revoked; see: pgbaton tokens"));
         Map<String, AccessRole> roles =
                 named.clusters().stream()
                         .distinct()

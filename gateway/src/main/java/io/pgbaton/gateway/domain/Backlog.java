@@ -34,21 +34,18 @@ public final class Backlog {
             Map<String, FiringAlert> reported,
             Predicate<String> forgotten) {
         List<Message> messages = new ArrayList<>();
-        reported.forEach(
-                (path, alert) -> {
-                    if (!firing.containsKey(path)) {
-                        messages.add(new Message(path, alert, true));
-                    }
-                });
-        firing.forEach(
-                (path, alert) -> {
-                    Message message = new Message(path, alert, false);
-                    if (receiver.receivesAlertsOf(message.cluster())
-                            && (needsNotification(alert, reported.get(path))
-                                    || forgotten.test(path))) {
-                        messages.add(message);
-                    }
-                });
+        reported.forEach((path, alert) -> {
+            if (!firing.containsKey(path)) {
+                messages.add(new Message(path, alert, true));
+            }
+        });
+        firing.forEach((path, alert) -> {
+            Message message = new Message(path, alert, false);
+            if (receiver.receivesAlertsOf(message.cluster())
+                    && (needsNotification(alert, reported.get(path)) || forgotten.test(path))) {
+                messages.add(message);
+            }
+        });
         messages.sort(
                 Comparator.comparing((Message message) -> !message.over())
                         .thenComparing(message -> message.alert().since()));

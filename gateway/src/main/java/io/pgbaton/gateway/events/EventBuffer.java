@@ -80,9 +80,8 @@ public final class EventBuffer {
      * follow are new.
      */
     private void resetPartition(Partition partition) {
-        all.replaceAll(
-                (_, event) ->
-                        event.topicPartition().equals(partition) ? event.forDeletedTopic() : event);
+        all.replaceAll((_, event) ->
+                event.topicPartition().equals(partition) ? event.forDeletedTopic() : event);
         read = read.without(partition);
         forgotten = forgotten.without(partition);
     }

@@ -62,13 +62,12 @@ public record ReadPosition(SortedMap<Partition, Long> next) {
     @Override
     public String toString() {
         return next.entrySet().stream()
-                .map(
-                        at ->
-                                at.getKey().topic().name().toLowerCase(Locale.ROOT)
-                                        + "-"
-                                        + at.getKey().partition()
-                                        + ":"
-                                        + at.getValue())
+                .map(at ->
+                        at.getKey().topic().name().toLowerCase(Locale.ROOT)
+                                + "-"
+                                + at.getKey().partition()
+                                + ":"
+                                + at.getValue())
                 .collect(Collectors.joining(","));
     }
 }

@@ -159,11 +159,9 @@ public class TopicReader {
     private void remember(ConsumerRecord<String, byte[]> record) {
         try {
             EventRecord.decode(record)
-                    .ifPresent(
-                            event ->
-                                    buffer.add(
-                                            new ReceivedEvent(
-                                                    record.partition(), record.offset(), event)));
+                    .ifPresent(event ->
+                            buffer.add(
+                                    new ReceivedEvent(record.partition(), record.offset(), event)));
         } catch (MalformedEvent e) {
             LOG.warnf(
                     "skipping malformed event topic=%s partition=%d offset=%d reason=%s",

@@ -133,11 +133,8 @@ public class NodeChecksResource {
         return status.nodes().stream()
                 .filter(one -> one.node().equals(node))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new Problem(
-                                        404,
-                                        "no such node",
-                                        status.cluster() + " has no node " + node));
+                .orElseThrow(() ->
+                        new Problem(
+                                404, "no such node", status.cluster() + " has no node " + node));
     }
 }

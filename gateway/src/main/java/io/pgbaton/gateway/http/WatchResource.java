@@ -52,12 +52,10 @@ public class WatchResource {
                         .subscribe()
                         .select()
                         .first(_ -> login.valid().getAsBoolean())
-                        .map(
-                                update ->
-                                        login.seesAll()
-                                                ? update.json()
-                                                : Json.write(
-                                                        update.page().restrictedTo(login::sees)))
+                        .map(update ->
+                                login.seesAll()
+                                        ? update.json()
+                                        : Json.write(update.page().restrictedTo(login::sees)))
                         .map(json -> sse.newEventBuilder().data(json).build()));
     }
 }

@@ -71,10 +71,8 @@ public final class Manual {
         String directory = path.equals(name) ? "" : path.substring(0, path.lastIndexOf('/') + 1);
         String root = "../".repeat(name.split("/", -1).length);
         return read(path)
-                .map(
-                        text ->
-                                PAGE.formatted(
-                                        path.replace(".md", ""), root, render(text, directory)));
+                .map(text ->
+                        PAGE.formatted(path.replace(".md", ""), root, render(text, directory)));
     }
 
     private static String render(String markdown, String directory) {

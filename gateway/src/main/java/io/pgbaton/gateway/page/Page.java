@@ -127,17 +127,14 @@ public record Page(
         public static Optional<Line> of(Envelope envelope) {
             Event event = envelope.data();
             return EventSummary.of(event)
-                    .map(
-                            text ->
-                                    new Line(
-                                            envelope.id(),
-                                            envelope.time(),
-                                            event.cluster(),
-                                            EventType.of(event)
-                                                    .type()
-                                                    .substring("io.pgbaton.".length()),
-                                            text,
-                                            event.subject() + ": " + EventLine.description(event)));
+                    .map(text ->
+                            new Line(
+                                    envelope.id(),
+                                    envelope.time(),
+                                    event.cluster(),
+                                    EventType.of(event).type().substring("io.pgbaton.".length()),
+                                    text,
+                                    event.subject() + ": " + EventLine.description(event)));
         }
     }
 }

@@ -103,39 +103,30 @@ public final class ClusterMetrics implements AutoCloseable {
                 "site.serves",
                 s ->
                         currentSiteReport(s)
-                                .map(
-                                        r ->
-                                                Row.of(
-                                                        tags(s, "site", r.here()),
-                                                        number(
-                                                                r.role()
-                                                                        == SiteReport.Role
-                                                                                .SERVES))));
+                                .map(r ->
+                                        Row.of(
+                                                tags(s, "site", r.here()),
+                                                number(r.role() == SiteReport.Role.SERVES))));
         add(
                 meters,
                 "site.other.answers",
                 s ->
                         currentSiteReport(s)
-                                .map(
-                                        r ->
-                                                Row.of(
-                                                        tags(s, "site", r.here()),
-                                                        number(r.otherAnswers()))));
+                                .map(r ->
+                                        Row.of(
+                                                tags(s, "site", r.here()),
+                                                number(r.otherAnswers()))));
         add(
                 meters,
                 "site.behind.seconds",
                 s ->
                         currentSiteReport(s)
-                                .flatMap(
-                                        r ->
-                                                r.standbySiteLag(s.at()).stream()
-                                                        .map(
-                                                                age ->
-                                                                        Row.of(
-                                                                                tags(
-                                                                                        s, "site",
-                                                                                        r.here()),
-                                                                                age.toSeconds()))));
+                                .flatMap(r ->
+                                        r.standbySiteLag(s.at()).stream()
+                                                .map(age ->
+                                                        Row.of(
+                                                                tags(s, "site", r.here()),
+                                                                age.toSeconds()))));
         add(meters, "backup.ended.timestamp.seconds", s -> backupAndDrillTimes(store, s));
     }
 
@@ -254,17 +245,11 @@ public final class ClusterMetrics implements AutoCloseable {
                             BackupKeys.succeeded(status.cluster(), kind),
                             BackupKeys.run(status.cluster(), kind))
                     .forEach(key -> store.get(key).ifPresent(run -> note(run.value(), ended)));
-            ended.forEach(
-                    (done, at) ->
-                            rows.add(
-                                    Row.of(
-                                            tags(
-                                                    status,
-                                                    "kind",
-                                                    kind.label(),
-                                                    "done",
-                                                    done.toString()),
-                                            at.getEpochSecond())));
+            ended.forEach((done, at) ->
+                    rows.add(
+                            Row.of(
+                                    tags(status, "kind", kind.label(), "done", done.toString()),
+                                    at.getEpochSecond())));
         }
         return rows.stream();
     }

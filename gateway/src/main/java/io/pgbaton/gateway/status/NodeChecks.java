@@ -105,11 +105,10 @@ public record NodeChecks(
         }
         boolean primaryFailed =
                 nodes.stream()
-                        .anyMatch(
-                                other ->
-                                        other.role() == NodeRole.PRIMARY_IN_RECOVERY
-                                                || (other.role() == NodeRole.PRIMARY
-                                                        && FAILED.contains(other.state().kind())));
+                        .anyMatch(other ->
+                                other.role() == NodeRole.PRIMARY_IN_RECOVERY
+                                        || (other.role() == NodeRole.PRIMARY
+                                                && FAILED.contains(other.state().kind())));
         return primaryFailed
                 ? states.values().stream()
                         .filter(NodeState::inRecovery)

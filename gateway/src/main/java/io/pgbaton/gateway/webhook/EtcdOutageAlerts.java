@@ -59,14 +59,13 @@ public final class EtcdOutageAlerts implements AutoCloseable {
         this.mirror = mirror;
         this.clock = clock;
         this.workers =
-                new Workers(
-                        receiver ->
-                                new ReceiverWorker(
-                                        receiver,
-                                        delivered -> firingAlerts(receiver, delivered),
-                                        post,
-                                        remembered,
-                                        clock));
+                new Workers(receiver ->
+                        new ReceiverWorker(
+                                receiver,
+                                delivered -> firingAlerts(receiver, delivered),
+                                post,
+                                remembered,
+                                clock));
         this.thread = Thread.ofVirtual().name("store-alarm").unstarted(this::run);
     }
 
@@ -133,10 +132,8 @@ public final class EtcdOutageAlerts implements AutoCloseable {
     private boolean hasLostData(Set<String> declared) {
         return declared.isEmpty()
                 || mirror.entriesWithPrefix(Key.alertsPrefix()).stream()
-                        .anyMatch(
-                                entry ->
-                                        entry.path()
-                                                .contains("/" + AlertKind.ETCD_LOST.label() + "/"));
+                        .anyMatch(entry ->
+                                entry.path().contains("/" + AlertKind.ETCD_LOST.label() + "/"));
     }
 
     /**
@@ -163,9 +160,8 @@ public final class EtcdOutageAlerts implements AutoCloseable {
         clusters.stream()
                 .filter(receiver::receivesAlertsOf)
                 .findFirst()
-                .ifPresent(
-                        cluster ->
-                                firing.put(cluster + "/" + alert.alert() + "/" + cluster, alert));
+                .ifPresent(cluster ->
+                        firing.put(cluster + "/" + alert.alert() + "/" + cluster, alert));
     }
 
     /** Returns the Patroni clusters, whose primary demotes itself when it cannot reach etcd. */

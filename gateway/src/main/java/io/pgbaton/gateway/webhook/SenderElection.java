@@ -104,9 +104,8 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
 
     private void serve(StoredDeliveryLog log, DeciderWatch deciders, TestAlertSender testAlerts) {
         Workers workers =
-                new Workers(
-                        receiver ->
-                                new ReceiverWorker(receiver, this::firingAlerts, post, log, clock));
+                new Workers(receiver ->
+                        new ReceiverWorker(receiver, this::firingAlerts, post, log, clock));
         try (deciders) {
             while (true) {
                 boolean changed = wake.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);

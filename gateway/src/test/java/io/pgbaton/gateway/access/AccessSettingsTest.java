@@ -57,10 +57,8 @@ class AccessSettingsTest {
         settings.put("oidc." + name, value);
 
         // When, Then
-        assertThatThrownBy(
-                        () ->
-                                OidcConfigSource.translate(
-                                        key -> Optional.ofNullable(settings.get(key))))
+        assertThatThrownBy(() ->
+                        OidcConfigSource.translate(key -> Optional.ofNullable(settings.get(key))))
                 .hasMessageStartingWith("pgbaton.oidc." + name)
                 .hasMessageContaining(expected);
     }

@@ -66,14 +66,13 @@ class ManualTest {
         // Then: the first link is the stylesheet
         assertThat(links.getFirst()).hasToString("/page.css");
         assertThat(links.subList(1, links.size()))
-                .allSatisfy(
-                        link -> {
-                            if (link.getPath().startsWith("/docs/")) {
-                                assertResolves(URI.create("/docs/").relativize(link));
-                            } else {
-                                assertThat(Path.of(".." + link.getPath())).exists();
-                            }
-                        });
+                .allSatisfy(link -> {
+                    if (link.getPath().startsWith("/docs/")) {
+                        assertResolves(URI.create("/docs/").relativize(link));
+                    } else {
+                        assertThat(Path.of(".." + link.getPath())).exists();
+                    }
+                });
     }
 
     @ParameterizedTest

@@ -65,10 +65,9 @@ class UnknownStatusTest {
                         Key.switchover("orders").path(),
                         Key.alert("orders", "backup-failed", "orders").path(),
                         BackupKeys.run("orders", RunKind.BACKUP).path())
-                .flatMap(
-                        path ->
-                                Stream.of("not JSON", "", "null", "{}")
-                                        .map(json -> Arguments.of(path, json)));
+                .flatMap(path ->
+                        Stream.of("not JSON", "", "null", "{}")
+                                .map(json -> Arguments.of(path, json)));
     }
 
     @ParameterizedTest

@@ -72,11 +72,9 @@ class DeciderWatchTest {
 
     private void decides(String cluster) {
         store.put(Key.decider(cluster), new Member("c1", "c1:8082", NOW));
-        await().until(
-                        () ->
-                                !mirror.loaded()
-                                        || !mirror.entriesWithPrefix(Key.decider(cluster).path())
-                                                .isEmpty());
+        await().until(() ->
+                !mirror.loaded()
+                        || !mirror.entriesWithPrefix(Key.decider(cluster).path()).isEmpty());
     }
 
     private void lookFor(int seconds) {

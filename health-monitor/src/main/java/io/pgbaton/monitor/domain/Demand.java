@@ -74,13 +74,12 @@ public final class Demand {
      * @param turns whether its other clusters wait for their turn
      */
     public void recordPoll(String coordinator, Set<String> busy, boolean turns, long now) {
-        deciders.forEach(
-                (cluster, decider) -> {
-                    if (decider.equals(coordinator)) {
-                        polls.put(coordinator, new Poll(now, busy, turns));
-                        polledBy.put(cluster, coordinator);
-                    }
-                });
+        deciders.forEach((cluster, decider) -> {
+            if (decider.equals(coordinator)) {
+                polls.put(coordinator, new Poll(now, busy, turns));
+                polledBy.put(cluster, coordinator);
+            }
+        });
     }
 
     /**
@@ -92,12 +91,11 @@ public final class Demand {
             return null;
         }
         Set<String> clusters = new TreeSet<>(busy);
-        deciders.forEach(
-                (cluster, decider) -> {
-                    if (decider.equals(coordinator)) {
-                        clusters.add(cluster);
-                    }
-                });
+        deciders.forEach((cluster, decider) -> {
+            if (decider.equals(coordinator)) {
+                clusters.add(cluster);
+            }
+        });
         return List.copyOf(clusters);
     }
 

@@ -80,14 +80,13 @@ public record WatchPlan(
         return new WatchPlan(
                 view.name(),
                 spec.nodes().stream()
-                        .map(
-                                node ->
-                                        new NodeTarget(
-                                                node.address(),
-                                                monitor,
-                                                failover.refusedGap(),
-                                                failover.silence(),
-                                                failover.vantages()))
+                        .map(node ->
+                                new NodeTarget(
+                                        node.address(),
+                                        monitor,
+                                        failover.refusedGap(),
+                                        failover.silence(),
+                                        failover.vantages()))
                         .toList(),
                 spec.pools().stream().map(pool -> target(pool, spec)).toList(),
                 isSwitchoverInProgress(view) || view.hasRemotePrimary()
@@ -130,12 +129,9 @@ public record WatchPlan(
         }
         Topology topology = view.topology().value();
         return spec.node(topology.primary())
-                .map(
-                        node ->
-                                new HeartbeatTarget(
-                                        node.address(),
-                                        spec.credentials().monitor(),
-                                        topology.epoch()))
+                .map(node ->
+                        new HeartbeatTarget(
+                                node.address(), spec.credentials().monitor(), topology.epoch()))
                 .orElse(null);
     }
 }

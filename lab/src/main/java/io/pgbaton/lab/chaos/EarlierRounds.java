@@ -52,18 +52,15 @@ final class EarlierRounds {
     static List<Violation> compare(
             Map<Integer, List<Long>> before, Map<Integer, List<Long>> after) {
         List<Violation> found = new ArrayList<>();
-        before.forEach(
-                (list, elements) -> {
-                    List<Long> now = after.getOrDefault(list, List.of());
-                    if (now.size() < elements.size()
-                            || !now.subList(0, elements.size()).equals(elements)) {
-                        found.add(
-                                new Violation(
-                                        Kind.LOST_HISTORY,
-                                        "list %d was %s and is now %s"
-                                                .formatted(list, elements, now)));
-                    }
-                });
+        before.forEach((list, elements) -> {
+            List<Long> now = after.getOrDefault(list, List.of());
+            if (now.size() < elements.size() || !now.subList(0, elements.size()).equals(elements)) {
+                found.add(
+                        new Violation(
+                                Kind.LOST_HISTORY,
+                                "list %d was %s and is now %s".formatted(list, elements, now)));
+            }
+        });
         return found;
     }
 

@@ -111,12 +111,11 @@ final class FaultSchedule {
         return injected.stream()
                 .filter(one -> now - one.until() >= 0)
                 .findFirst()
-                .or(
-                        () ->
-                                injected.stream()
-                                        .filter(one -> one.planned().plan().brief())
-                                        .findFirst()
-                                        .filter(one -> over.getAsBoolean()));
+                .or(() ->
+                        injected.stream()
+                                .filter(one -> one.planned().plan().brief())
+                                .findFirst()
+                                .filter(one -> over.getAsBoolean()));
     }
 
     private static void pause(long mostNanos) {

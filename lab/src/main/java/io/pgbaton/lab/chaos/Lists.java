@@ -26,13 +26,15 @@ record Lists(Connection connection, History history, int client, Route route) {
             CASE WHEN pg_is_in_recovery() THEN 0
                  ELSE ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int
              END,
-            current_setting('server_version_num')::int / 10000""";
+            current_setting('server_version_num')::int / 10000\
+            """;
 
     private static final String APPEND =
             """
             INSERT INTO pgbaton_lists AS l (list, elements) VALUES (?, ARRAY[?::bigint])
                 ON CONFLICT (list) DO UPDATE SET elements = l.elements || EXCLUDED.elements
-            RETURNING """
+            RETURNING\
+            """
                     + " "
                     + PLACE;
 

@@ -47,12 +47,11 @@ final class RefusalCheck {
                 found.add(violation(refusal, "no fault affected a node"));
             }
             refusal.nodes()
-                    .forEach(
-                            (node, reason) -> {
-                                if (UNREACHABLE.matcher(reason).find() && !broken.contains(node)) {
-                                    found.add(violation(refusal, "no fault affected " + node));
-                                }
-                            });
+                    .forEach((node, reason) -> {
+                        if (UNREACHABLE.matcher(reason).find() && !broken.contains(node)) {
+                            found.add(violation(refusal, "no fault affected " + node));
+                        }
+                    });
         }
         return found;
     }

@@ -117,10 +117,9 @@ final class Round {
                     () -> {
                         served[0] = load.served();
                         faultsEnded[0] = Instant.now();
-                        lost.forEach(
-                                part ->
-                                        forecast.verify(part, () -> load.awaitService(SERVICE))
-                                                .ifPresent(violations::add));
+                        lost.forEach(part ->
+                                forecast.verify(part, () -> load.awaitService(SERVICE))
+                                        .ifPresent(violations::add));
                     });
             Optional<Duration> healing = heal(load, history);
             LoadReport pooled = load.pooled(begin);

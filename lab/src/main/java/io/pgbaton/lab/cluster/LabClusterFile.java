@@ -83,7 +83,8 @@ public final class LabClusterFile {
               credentials:
                 monitor: { user: %s, passwordFile: %s }
               failover: { vantages: [a, b, c] }
-            %s"""
+            %s\
+            """
                     .formatted(
                             CLUSTER,
                             secrets.patroniFile(),
@@ -128,10 +129,9 @@ public final class LabClusterFile {
     /** Returns the hosts of a region that run a node, etcd, a health-monitor or a coordinator. */
     public static List<String> hostsIn(Lab lab, String region) {
         return lab.hosts().stream()
-                .filter(
-                        host ->
-                                lab.plan().nodeNames().contains(host)
-                                        || host.matches("(etcd|monitor|coordinator).*"))
+                .filter(host ->
+                        lab.plan().nodeNames().contains(host)
+                                || host.matches("(etcd|monitor|coordinator).*"))
                 .filter(host -> region(lab, host).equals(region))
                 .toList();
     }
@@ -140,15 +140,14 @@ public final class LabClusterFile {
         Set<String> ofNodes =
                 lab.nodes().stream().map(PostgresServer::address).collect(Collectors.toSet());
         return REGIONS.subList(0, Region.COUNT).stream()
-                .map(
-                        region ->
-                                region
-                                        + ": "
-                                        + hostsIn(lab, region).stream()
-                                                .flatMap(host -> lab.addresses(host).stream())
-                                                .filter(address -> !ofNodes.contains(address))
-                                                .sorted()
-                                                .toList())
+                .map(region ->
+                        region
+                                + ": "
+                                + hostsIn(lab, region).stream()
+                                        .flatMap(host -> lab.addresses(host).stream())
+                                        .filter(address -> !ofNodes.contains(address))
+                                        .sorted()
+                                        .toList())
                 .collect(Collectors.joining(", ", "  regions: { ", " }\n"));
     }
 
@@ -190,7 +189,8 @@ public final class LabClusterFile {
             replication: { user: %s, passFile: %s%s }
           durability: { synchronousStandbys: %d, shrinkAfter: 10s, whenShort: block }
           failover: { mode: automatic, vantages: [a, b, c], blockAfter: %s }
-        %s"""
+        %s\
+        """
                 .formatted(
                         name,
                         lines,
@@ -239,7 +239,8 @@ public final class LabClusterFile {
               route: primary
               fragment: %s
               credentials: { user: %s, passwordFile: %s%s }
-        %s"""
+        %s\
+        """
                 .formatted(
                         pool.address(),
                         PgBouncerServer.PORT,

@@ -40,17 +40,13 @@ public record LabMigration(Lab lab) {
                 Duration.ofMillis(250),
                 () ->
                         etcd.get(Key.topology(LabClusterFile.CLUSTER))
-                                .filter(
-                                        topology ->
-                                                topology.pending() == null
-                                                        && topology.rule().synchronous()
-                                                        && topology.rule().voters().size()
-                                                                >= voters)
-                                .filter(
-                                        topology ->
-                                                inspector.streamingFrom(
-                                                                lab.node(topology.primary()))
-                                                        == lab.nodes().size() - 1)
+                                .filter(topology ->
+                                        topology.pending() == null
+                                                && topology.rule().synchronous()
+                                                && topology.rule().voters().size() >= voters)
+                                .filter(topology ->
+                                        inspector.streamingFrom(lab.node(topology.primary()))
+                                                == lab.nodes().size() - 1)
                                 .isPresent());
     }
 }

@@ -24,10 +24,9 @@ public final class LabPools {
                     Duration.ofMillis(50),
                     () ->
                             Endpoints.get(address, "/pools")
-                                    .filter(
-                                            pools ->
-                                                    pools.contains("\"settled\":true")
-                                                            && !pools.contains("\"settled\":false"))
+                                    .filter(pools ->
+                                            pools.contains("\"settled\":true")
+                                                    && !pools.contains("\"settled\":false"))
                                     .isPresent());
         }
     }

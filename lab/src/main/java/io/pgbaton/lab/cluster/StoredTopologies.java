@@ -30,10 +30,8 @@ public final class StoredTopologies {
                 Duration.ofMillis(200),
                 () ->
                         etcd.get(Key.topology(LabClusterFile.CLUSTER))
-                                .filter(
-                                        current ->
-                                                lab.nodes().stream()
-                                                        .allMatch(node -> has(node, current)))
+                                .filter(current ->
+                                        lab.nodes().stream().allMatch(node -> has(node, current)))
                                 .isPresent());
     }
 

@@ -70,10 +70,8 @@ public final class BenchCommand {
                     new BenchSeries(lab, BenchedManager.PGBATON, failure, bench.dnsDown())
                             .run(bench.runs());
             bench.json()
-                    .write(
-                            () ->
-                                    BenchJson.write(
-                                            lab.plan(), setup, result.outcomes(), result.loads()));
+                    .write(() ->
+                            BenchJson.write(lab.plan(), setup, result.outcomes(), result.loads()));
             boolean succeeded = result.complete();
             if (!succeeded) {
                 Screen.print(

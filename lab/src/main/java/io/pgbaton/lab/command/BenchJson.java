@@ -49,12 +49,11 @@ final class BenchJson {
         ObjectNode summary = root.putObject("summary");
         for (BenchFigures figure : BenchFigures.values()) {
             figure.over(outcomes)
-                    .ifPresent(
-                            spread ->
-                                    summary.putObject(figure.key())
-                                            .put("min", round(spread.min()))
-                                            .put("median", round(spread.median()))
-                                            .put("max", round(spread.max())));
+                    .ifPresent(spread ->
+                            summary.putObject(figure.key())
+                                    .put("min", round(spread.min()))
+                                    .put("median", round(spread.median()))
+                                    .put("max", round(spread.max())));
         }
         return text(root);
     }

@@ -74,18 +74,16 @@ record BenchSeries(Lab lab, BenchedManager manager, BenchFailure failure, boolea
     private DrillOutcome failAndRepair() {
         AtomicLong injected = new AtomicLong();
         DrillOutcome outcome =
-                drill(
-                        (_, primary) -> {
-                            injected.set(System.nanoTime());
-                            failure.inject(lab, primary);
-                        });
+                drill((_, primary) -> {
+                    injected.set(System.nanoTime());
+                    failure.inject(lab, primary);
+                });
         failure.repair(lab, manager, outcome.oldPrimary());
         return outcome.sealedPrimary()
                 .filter(primary -> outcome.moved() && Health.awaitStreams(lab, lab.node(primary)))
-                .map(
-                        _ ->
-                                outcome.withAllStreaming(
-                                        Duration.ofNanos(System.nanoTime() - injected.get())))
+                .map(_ ->
+                        outcome.withAllStreaming(
+                                Duration.ofNanos(System.nanoTime() - injected.get())))
                 .orElse(outcome);
     }
 

@@ -163,14 +163,13 @@ public final class ChaosCommand implements Callable<Integer> {
 
     private static FaultKind kind(String label) {
         return FaultKind.named(label)
-                .orElseThrow(
-                        () ->
-                                new LabFailure(
-                                        "unknown kind of fault '" + label + "'",
-                                        "Available kinds: "
-                                                + Arrays.stream(FaultKind.values())
-                                                        .map(FaultKind::label)
-                                                        .collect(Collectors.joining(", "))));
+                .orElseThrow(() ->
+                        new LabFailure(
+                                "unknown kind of fault '" + label + "'",
+                                "Available kinds: "
+                                        + Arrays.stream(FaultKind.values())
+                                                .map(FaultKind::label)
+                                                .collect(Collectors.joining(", "))));
     }
 
     private Lab lab(ChaosReporter reporter) {

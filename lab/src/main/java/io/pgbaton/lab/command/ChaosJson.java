@@ -23,11 +23,10 @@ final class ChaosJson {
         for (RoundResult round : report.rounds()) {
             faults(faults, round);
             round.violations()
-                    .forEach(
-                            violation ->
-                                    violation(violations.addObject(), violation)
-                                            .put("round", round.number())
-                                            .put("folder", folder(round)));
+                    .forEach(violation ->
+                            violation(violations.addObject(), violation)
+                                    .put("round", round.number())
+                                    .put("folder", folder(round)));
         }
         report.atEnd().forEach(violation -> violation(violations.addObject(), violation));
         ArrayNode notInjected = root.putArray("notInjected");

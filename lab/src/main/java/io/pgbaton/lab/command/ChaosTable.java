@@ -34,15 +34,13 @@ final class ChaosTable {
                                 round.moved().map(moved -> ", " + moved).orElse(""),
                                 round.refusals().isEmpty() ? "" : ", " + round.refusals()));
         round.injected()
-                .forEach(
-                        injected ->
-                                lines.add(
-                                        "      %s: %s, for %.1f s"
-                                                .formatted(
-                                                        injected.planned().kind().label(),
-                                                        injected.target(),
-                                                        injected.planned().lasts().toMillis()
-                                                                / 1000.0)));
+                .forEach(injected ->
+                        lines.add(
+                                "      %s: %s, for %.1f s"
+                                        .formatted(
+                                                injected.planned().kind().label(),
+                                                injected.target(),
+                                                injected.planned().lasts().toMillis() / 1000.0)));
         return lines;
     }
 
@@ -72,9 +70,8 @@ final class ChaosTable {
                 .collect(
                         Collectors.groupingBy(
                                 fault -> fault.kind().label(), TreeMap::new, Collectors.counting()))
-                .forEach(
-                        (kind, count) ->
-                                lines.add("%-26s %5d not injected".formatted(kind, count)));
+                .forEach((kind, count) ->
+                        lines.add("%-26s %5d not injected".formatted(kind, count)));
         return lines;
     }
 

@@ -106,10 +106,8 @@ final class ComparisonCommand implements Callable<Integer> {
     private static String spread(BenchFigures figure, List<DrillOutcome> outcomes) {
         return figure.over(outcomes)
                 .filter(_ -> isKnown(figure, outcomes))
-                .map(
-                        found ->
-                                "%.0f / %.0f / %.0f"
-                                        .formatted(found.min(), found.median(), found.max()))
+                .map(found ->
+                        "%.0f / %.0f / %.0f".formatted(found.min(), found.median(), found.max()))
                 .orElse("unknown");
     }
 

@@ -75,12 +75,11 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
                 .sorted(Comparator.comparing(Envelope::time))
                 .forEach(e -> text(e.data()).ifPresent(text -> first.putIfAbsent(text, e.time())));
         return first.entrySet().stream()
-                .map(
-                        line ->
-                                "%+6d ms  %s"
-                                        .formatted(
-                                                Duration.between(start, line.getValue()).toMillis(),
-                                                line.getKey()))
+                .map(line ->
+                        "%+6d ms  %s"
+                                .formatted(
+                                        Duration.between(start, line.getValue()).toMillis(),
+                                        line.getKey()))
                 .toList();
     }
 

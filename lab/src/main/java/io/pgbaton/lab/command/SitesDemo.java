@@ -119,17 +119,12 @@ final class SitesDemo {
                     () ->
                             cluster.etcd(Site.A)
                                     .get(Key.siteReport(LabClusterFile.CLUSTER))
-                                    .filter(
-                                            report ->
-                                                    report.nodes().stream()
-                                                            .allMatch(
-                                                                    node ->
-                                                                            node.node()
-                                                                                            .equals(
-                                                                                                    primary)
-                                                                                    || node
-                                                                                                    .completeUntil()
-                                                                                            != null))
+                                    .filter(report ->
+                                            report.nodes().stream()
+                                                    .allMatch(node ->
+                                                            node.node().equals(primary)
+                                                                    || node.completeUntil()
+                                                                            != null))
                                     .isPresent());
             int lost = clients.lostOn(lab.node(primary)).size();
             Screen.print(

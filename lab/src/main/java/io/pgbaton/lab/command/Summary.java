@@ -27,10 +27,9 @@ final class Summary {
         row(
                 "lost writes",
                 outcome.lost()
-                        .map(
-                                lost ->
-                                        "%d of %d acknowledged"
-                                                .formatted(lost, outcome.load().acknowledged()))
+                        .map(lost ->
+                                "%d of %d acknowledged"
+                                        .formatted(lost, outcome.load().acknowledged()))
                         .orElse(
                                 "not counted: "
                                         + outcome.writable().size()

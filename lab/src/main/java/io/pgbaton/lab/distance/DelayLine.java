@@ -22,13 +22,12 @@ public final class DelayLine {
         BlockingQueue<Packet> underWay = new LinkedBlockingQueue<>();
         Thread.ofPlatform()
                 .daemon()
-                .start(
-                        () -> {
-                            while (true) {
-                                byte[] bytes = device.read();
-                                underWay.add(new Packet(bytes, System.nanoTime() + delay));
-                            }
-                        });
+                .start(() -> {
+                    while (true) {
+                        byte[] bytes = device.read();
+                        underWay.add(new Packet(bytes, System.nanoTime() + delay));
+                    }
+                });
         while (true) {
             Packet packet = underWay.take();
             for (long early = nanosUntilDue(packet); early > 0; early = nanosUntilDue(packet)) {

@@ -102,11 +102,8 @@ public final class Distance implements AutoCloseable {
      * directions.
      */
     public void lead(List<String> hosts, String address) {
-        hosts.forEach(
-                host ->
-                        mangle(
-                                firstPacketRule(
-                                        host, "-d", address, "-j", "CONNMARK", "--set-mark", "1")));
+        hosts.forEach(host ->
+                mangle(firstPacketRule(host, "-d", address, "-j", "CONNMARK", "--set-mark", "1")));
         mangle("-A", "OUTPUT", "-j", "CONNMARK", "--restore-mark");
     }
 
@@ -144,22 +141,20 @@ public final class Distance implements AutoCloseable {
         for (int number = 1; number <= Region.COUNT; number++) {
             Region region = new Region(number);
             mangle("-N", chain(region));
-            hosts.forEach(
-                    (host, addresses) -> {
-                        if (!regions.apply(host).equals(region)) {
-                            addresses.forEach(
-                                    address ->
-                                            mangle(
-                                                    "-A",
-                                                    chain(region),
-                                                    "-d",
-                                                    address,
-                                                    "-j",
-                                                    "CONNMARK",
-                                                    "--set-mark",
-                                                    "1"));
-                        }
-                    });
+            hosts.forEach((host, addresses) -> {
+                if (!regions.apply(host).equals(region)) {
+                    addresses.forEach(address ->
+                            mangle(
+                                    "-A",
+                                    chain(region),
+                                    "-d",
+                                    address,
+                                    "-j",
+                                    "CONNMARK",
+                                    "--set-mark",
+                                    "1"));
+                }
+            });
         }
         hosts.keySet()
                 .forEach(host -> mangle(firstPacketRule(host, "-j", chain(regions.apply(host)))));

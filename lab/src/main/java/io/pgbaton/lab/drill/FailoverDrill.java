@@ -151,11 +151,10 @@ public final class FailoverDrill implements AutoCloseable {
     public DrillOutcome run(Listener observer) {
         Topology before =
                 topology()
-                        .orElseThrow(
-                                () ->
-                                        new LabFailure(
-                                                "etcd has no topology: the cluster was not adopted",
-                                                "Logs: " + lab.run().logs()));
+                        .orElseThrow(() ->
+                                new LabFailure(
+                                        "etcd has no topology: the cluster was not adopted",
+                                        "Logs: " + lab.run().logs()));
         long epoch = before.epoch().number();
         PostgresServer primary = lab.node(before.primary());
         listener = observer::received;

@@ -83,12 +83,11 @@ public final class HostGroups {
                     .filter(fields -> fields.get(2).equals("cgroup2"))
                     .map(fields -> Path.of(fields.get(1)))
                     .findFirst()
-                    .orElseThrow(
-                            () ->
-                                    new LabFailure(
-                                            "no cgroup v2 hierarchy is mounted on this machine",
-                                            "Mount one, for example:"
-                                                    + " mount -t cgroup2 none /sys/fs/cgroup/unified"));
+                    .orElseThrow(() ->
+                            new LabFailure(
+                                    "no cgroup v2 hierarchy is mounted on this machine",
+                                    "Mount one, for example:"
+                                            + " mount -t cgroup2 none /sys/fs/cgroup/unified"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -52,11 +52,8 @@ final class Threads {
             return List.of();
         }
         try (Stream<Path> all = Files.list(tasks)) {
-            return all.map(
-                            task ->
-                                    new Thread(
-                                            Integer.parseInt(task.getFileName().toString()),
-                                            name(task)))
+            return all.map(task ->
+                            new Thread(Integer.parseInt(task.getFileName().toString()), name(task)))
                     .toList();
         } catch (IOException | UncheckedIOException e) {
             return List.of();

@@ -105,10 +105,8 @@ record Clients(Kubectl kubectl) {
                 "the clients on " + pod.node() + " to write",
                 () ->
                         latest(pod).stream()
-                                        .filter(
-                                                write ->
-                                                        write.acknowledged()
-                                                                && write.at().isAfter(now))
+                                        .filter(write ->
+                                                write.acknowledged() && write.at().isAfter(now))
                                         .filter(which)
                                         .map(Write::client)
                                         .distinct()

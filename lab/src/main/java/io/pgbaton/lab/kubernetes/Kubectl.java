@@ -85,15 +85,14 @@ record Kubectl(String program, String kubeconfig, String namespace) {
     List<Pod> pods(String selector) {
         return list("pods", selector).stream()
                 .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
-                .map(
-                        pod ->
-                                new Pod(
-                                        pod.at("/metadata/name").asText(),
-                                        pod.at("/spec/nodeName").asText(),
-                                        pod.at("/status/podIP").asText(),
-                                        pod.at("/status/conditions")
-                                                .valueStream()
-                                                .anyMatch(Kubectl::isReady)))
+                .map(pod ->
+                        new Pod(
+                                pod.at("/metadata/name").asText(),
+                                pod.at("/spec/nodeName").asText(),
+                                pod.at("/status/podIP").asText(),
+                                pod.at("/status/conditions")
+                                        .valueStream()
+                                        .anyMatch(Kubectl::isReady)))
                 .toList();
     }
 

@@ -37,10 +37,9 @@ record NodeFailure(ClusterUnderLoad cluster, Pod primary, Pod pool, List<Pod> su
                 () ->
                         survivors.stream()
                                 .flatMap(pod -> cluster.clients().latest(pod).stream())
-                                .anyMatch(
-                                        write ->
-                                                !write.reconnects()
-                                                        && write.pool().equals(pool.address())));
+                                .anyMatch(write ->
+                                        !write.reconnects()
+                                                && write.pool().equals(pool.address())));
         return new NodeFailure(cluster, primary, pool, survivors);
     }
 

@@ -71,9 +71,8 @@ public final class LoadClient implements AutoCloseable {
                     FIRST_WRITES,
                     () ->
                             client.acknowledged.stream()
-                                    .allMatch(
-                                            ownAcknowledgements ->
-                                                    ownAcknowledgements.count() > 2));
+                                    .allMatch(ownAcknowledgements ->
+                                            ownAcknowledgements.count() > 2));
         } catch (LabFailure e) {
             client.close();
             throw e;

@@ -88,12 +88,11 @@ public final class Pgbench implements AutoCloseable {
         Pgbench pgbench = new Pgbench(target, all);
         Thread.ofVirtual()
                 .name("pgbench")
-                .start(
-                        () -> {
-                            while (pgbench.restartIfExited()) {
-                                Wait.sleep(RESTART_DELAY);
-                            }
-                        });
+                .start(() -> {
+                    while (pgbench.restartIfExited()) {
+                        Wait.sleep(RESTART_DELAY);
+                    }
+                });
         return pgbench;
     }
 

@@ -39,28 +39,25 @@ public final class FleetFailover {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         Map<String, String> oldPrimaries = new TreeMap<>();
         Stream.concat(Stream.of(LabClusterFile.CLUSTER), further.stream().map(SmallCluster::name))
-                .forEach(
-                        cluster ->
-                                oldPrimaries.put(
-                                        cluster,
-                                        etcd.get(Key.topology(cluster)).orElseThrow().primary()));
+                .forEach(cluster ->
+                        oldPrimaries.put(
+                                cluster, etcd.get(Key.topology(cluster)).orElseThrow().primary()));
         HostGroups groups = new HostGroups(lab.run());
         Instant killed = Instant.now();
         oldPrimaries.values().forEach(node -> groups.host(node).kill());
         Map<String, Duration> took = new TreeMap<>();
-        oldPrimaries.forEach(
-                (cluster, old) -> {
-                    Await.until(
-                            cluster + " to fail over",
-                            TIMEOUT,
-                            POLL_INTERVAL,
-                            () ->
-                                    etcd.get(Key.topology(cluster))
-                                            .filter(now -> !now.primary().equals(old))
-                                            .isPresent());
-                    Topology sealed = etcd.get(Key.topology(cluster)).orElseThrow();
-                    took.put(cluster, Duration.between(killed, sealed.since()));
-                });
+        oldPrimaries.forEach((cluster, old) -> {
+            Await.until(
+                    cluster + " to fail over",
+                    TIMEOUT,
+                    POLL_INTERVAL,
+                    () ->
+                            etcd.get(Key.topology(cluster))
+                                    .filter(now -> !now.primary().equals(old))
+                                    .isPresent());
+            Topology sealed = etcd.get(Key.topology(cluster)).orElseThrow();
+            took.put(cluster, Duration.between(killed, sealed.since()));
+        });
         return Collections.max(took.values());
     }
 }

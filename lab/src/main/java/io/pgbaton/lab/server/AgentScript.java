@@ -15,30 +15,30 @@ public record AgentScript(RunFolder run) {
 
     private static final String TEXT =
             """
-    #!/bin/sh
-    # agent stop|start NODE
-    set -eu
-    node=$2
-    config=%1$s/$node/patroni.yml
-    agent() {
-        for pid in $(cat "%2$s/$node" "%2$s/$node-agent" 2>/dev/null); do
-            if grep -qsF "$config" "/proc/$pid/cmdline"; then echo "$pid"; fi
-        done
-    }
-    grep -q . "%3$s" || { echo "host $node is down" >&2; exit 1; }
-    pid=$(agent)
-    if [ "$1" = stop ] && [ -n "$pid" ]; then
-        kill -TERM $pid
-        while [ -n "$(agent)" ]; do sleep 0.05; done
-        # From now on the postmaster is the node's main process.
-        head -n 1 "%1$s/$node/data/postmaster.pid" >"%2$s/$node" || :
-    elif [ "$1" = start ] && [ -z "$pid" ]; then
-        cd /
-        chrt --other 0 sh -c '%4$s' - %5$s sh -c '%6$s' - \\
-            env HOME=/ setpriv --reuid=postgres --regid=postgres --init-groups -- \\
-            patroni "$config" </dev/null >>"%7$s/$node.log" 2>&1 &
-    fi
-    """;
+            #!/bin/sh
+            # agent stop|start NODE
+            set -eu
+            node=$2
+            config=%1$s/$node/patroni.yml
+            agent() {
+                for pid in $(cat "%2$s/$node" "%2$s/$node-agent" 2>/dev/null); do
+                    if grep -qsF "$config" "/proc/$pid/cmdline"; then echo "$pid"; fi
+                done
+            }
+            grep -q . "%3$s" || { echo "host $node is down" >&2; exit 1; }
+            pid=$(agent)
+            if [ "$1" = stop ] && [ -n "$pid" ]; then
+                kill -TERM $pid
+                while [ -n "$(agent)" ]; do sleep 0.05; done
+                # From now on the postmaster is the node's main process.
+                head -n 1 "%1$s/$node/data/postmaster.pid" >"%2$s/$node" || :
+            elif [ "$1" = start ] && [ -z "$pid" ]; then
+                cd /
+                chrt --other 0 sh -c '%4$s' - %5$s sh -c '%6$s' - \\
+                    env HOME=/ setpriv --reuid=postgres --regid=postgres --init-groups -- \\
+                    patroni "$config" </dev/null >>"%7$s/$node.log" 2>&1 &
+            fi
+            """;
 
     /** Writes the script. */
     public void write(ServerProcess processes) {

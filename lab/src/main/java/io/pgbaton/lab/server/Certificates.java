@@ -74,10 +74,8 @@ public record Certificates(RunFolder run) {
         // All connections between the lab's hosts come from 127.0.0.1, and etcd members check the
         // source address.
         StringBuilder names = new StringBuilder("DNS:" + name + ", IP:127.0.0.1");
-        more.forEach(
-                other ->
-                        names.append(IP.matcher(other).matches() ? ", IP:" : ", DNS:")
-                                .append(other));
+        more.forEach(other ->
+                names.append(IP.matcher(other).matches() ? ", IP:" : ", DNS:").append(other));
         sign(
                 name,
                 names.toString(),

@@ -24,11 +24,8 @@ public record ClientAccess(RunFolder run) {
                     "PGBATON_HTTP_TLS_CERTIFICATE", certificates().certificate(host).toString());
             environment.put("PGBATON_HTTP_TLS_KEY", certificates().key(host).toString());
         }
-        kafka().forEach(
-                        (key, value) ->
-                                environment.put(
-                                        "KAFKA_" + key.toUpperCase(Locale.ROOT).replace('.', '_'),
-                                        value));
+        kafka().forEach((key, value) ->
+                environment.put("KAFKA_" + key.toUpperCase(Locale.ROOT).replace('.', '_'), value));
         return environment;
     }
 

@@ -89,7 +89,8 @@ final class PatroniSettings {
             rewind: { username: %s, password: "%s" }
           parameters: { unix_socket_directories: %s, password_encryption: scram-sha-256 }
           pg_hba:
-        %s"""
+        %s\
+        """
                 .formatted(
                         node.name(),
                         address,

@@ -109,7 +109,8 @@ public record PgBouncerServer(
         max_client_conn = 500
         default_pool_size = 20
         %s
-        %s"""
+        %s\
+        """
                 .formatted(
                         fragment(),
                         address,

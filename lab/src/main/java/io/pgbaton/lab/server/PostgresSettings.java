@@ -9,11 +9,11 @@ final class PostgresSettings {
     private static final String ACCESS =
             LocalSocket.access()
                     + """
-        host   replication  pgbaton,pgbaton_repl  127.0.0.0/8  scram-sha-256
-        host   all          pgbaton_repl  127.0.0.0/8  scram-sha-256
-        host   all          pgbaton,pgbaton_monitor  127.0.0.0/8  scram-sha-256
-        host   orders       app                   127.0.0.0/8  scram-sha-256
-        """;
+                    host   replication  pgbaton,pgbaton_repl  127.0.0.0/8  scram-sha-256
+                    host   all          pgbaton_repl  127.0.0.0/8  scram-sha-256
+                    host   all          pgbaton,pgbaton_monitor  127.0.0.0/8  scram-sha-256
+                    host   orders       app                   127.0.0.0/8  scram-sha-256
+                    """;
 
     /**
      * Settings for small, nearly idle nodes. They are appended, and so override the earlier lines.

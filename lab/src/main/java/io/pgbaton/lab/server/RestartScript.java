@@ -138,13 +138,10 @@ public record RestartScript(
     private String sites(ServerProcess processes) {
         return etcdOfSite.keySet().stream()
                 .sorted()
-                .map(
-                        host ->
-                                "%s) etcd=%s; echo $$ >\"%s\" ;;"
-                                        .formatted(
-                                                host,
-                                                etcdOfSite.get(host),
-                                                processes.places(host).get(1)))
+                .map(host ->
+                        "%s) etcd=%s; echo $$ >\"%s\" ;;"
+                                .formatted(
+                                        host, etcdOfSite.get(host), processes.places(host).get(1)))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -64,13 +64,10 @@ public record SitesCluster(Lab lab) {
     public Topology topology(Site site) {
         return etcd(site)
                 .get(Key.topology(LabClusterFile.CLUSTER))
-                .orElseThrow(
-                        () ->
-                                new LabFailure(
-                                        "cannot read the topology at site "
-                                                + site.label()
-                                                + " from etcd",
-                                        "Check that the site's etcd is running."));
+                .orElseThrow(() ->
+                        new LabFailure(
+                                "cannot read the topology at site " + site.label() + " from etcd",
+                                "Check that the site's etcd is running."));
     }
 
     /**

@@ -39,7 +39,8 @@ record SitesClusterFile(Lab lab) {
           failover: { mode: automatic, vantages: [%s], blockAfter: 0s }
           rejoin: { reclone: automatic }
         %s  pools:
-        %s"""
+        %s\
+        """
                 .formatted(
                         LabClusterFile.CLUSTER,
                         lab.nodes().stream()

@@ -81,10 +81,9 @@ record TwoSiteHealth(SitesCluster cluster) {
                 .map(node -> SlotNames.of(topology.epoch(), node))
                 .filter(slot -> !inspector.streamsThrough(lab.node(topology.primary()), slot))
                 .findFirst()
-                .map(
-                        slot ->
-                                "no standby streams from %s through slot %s"
-                                        .formatted(topology.primary(), slot));
+                .map(slot ->
+                        "no standby streams from %s through slot %s"
+                                .formatted(topology.primary(), slot));
     }
 
     private Optional<String> ofPools(Topology topology) {

@@ -40,11 +40,10 @@ public final class EtcdData {
     /** Restarts every member from the copy that {@link #saveCopy} saved. */
     void restoreCopy() {
         members.forEach(lab::kill);
-        members.forEach(
-                member -> {
-                    Commands.run("rm", "-r", files(member));
-                    Commands.run("mv", kept(member), files(member));
-                });
+        members.forEach(member -> {
+            Commands.run("rm", "-r", files(member));
+            Commands.run("mv", kept(member), files(member));
+        });
         start();
     }
 

@@ -104,16 +104,15 @@ class EtcdLostIT {
     /** Waits for the etcd-behind alert, which warns that no failover is possible. */
     private static void assertCalled() {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(
-                                                ADOPTED.etcd()
-                                                        .get(
-                                                                Key.alert(
-                                                                        LabClusterFile.CLUSTER,
-                                                                        Refusal.ETCD_BEHIND,
-                                                                        LabClusterFile.CLUSTER)))
-                                        .isPresent());
+                .untilAsserted(() ->
+                        assertThat(
+                                        ADOPTED.etcd()
+                                                .get(
+                                                        Key.alert(
+                                                                LabClusterFile.CLUSTER,
+                                                                Refusal.ETCD_BEHIND,
+                                                                LabClusterFile.CLUSTER)))
+                                .isPresent());
     }
 
     private static void assertRefused(String... command) {

@@ -40,7 +40,8 @@ class GrantsIT {
     private static final String INHERITED =
             """
             select concat_ws(', ', current_setting('log_statement'), \
-            current_setting('default_transaction_isolation'), current_setting('statement_timeout'))""";
+            current_setting('default_transaction_isolation'), current_setting('statement_timeout'))\
+            """;
 
     private static Lab lab;
     private static ClusterSpec spec;

@@ -33,9 +33,8 @@ class ArchiveBacklogIT {
 
     @RegisterExtension
     static final AdoptedLab LAB =
-            new AdoptedLab(
-                    builder ->
-                            builder.withoutPools(3).schedulers(1).with(LabPlan.Extra.PGBACKREST));
+            new AdoptedLab(builder ->
+                    builder.withoutPools(3).schedulers(1).with(LabPlan.Extra.PGBACKREST));
 
     @Test
     void shouldLeaveNoGapInTheArchive() throws SQLException {
@@ -44,17 +43,14 @@ class ArchiveBacklogIT {
         MarkerRows markerRows = new MarkerRows(lab);
         PostgresServer old = lab.primary().orElseThrow();
         lab.nodes()
-                .forEach(
-                        node ->
-                                node.asSuperuser(
-                                        "alter system set wal_keep_size = 0;\nalter system set max_slot_wal_keep_size = '10GB';\nselect pg_reload_conf();"));
+                .forEach(node ->
+                        node.asSuperuser(
+                                "alter system set wal_keep_size = 0;\nalter system set max_slot_wal_keep_size = '10GB';\nselect pg_reload_conf();"));
         markerRows.create();
         LabAdoption.cli(lab, "backup", "now");
         lab.nodes()
-                .forEach(
-                        node ->
-                                await().atMost(TIMEOUT)
-                                        .until(() -> position(node, SLOT).isPresent()));
+                .forEach(node ->
+                        await().atMost(TIMEOUT).until(() -> position(node, SLOT).isPresent()));
         old.asSuperuser("alter system set archive_command = 'false';\nselect pg_reload_conf();");
         for (int i = 0; i < 20; i++) {
             markerRows.commit("row " + i);
@@ -63,11 +59,10 @@ class ArchiveBacklogIT {
         Lsn end = position(old, "select pg_current_wal_lsn()").orElseThrow();
         for (PostgresServer node : lab.nodes()) {
             await().atMost(TIMEOUT)
-                    .until(
-                            () ->
-                                    position(node, "select pg_last_wal_replay_lsn()")
-                                            .orElse(end)
-                                            .atLeast(end));
+                    .until(() ->
+                            position(node, "select pg_last_wal_replay_lsn()")
+                                    .orElse(end)
+                                    .atLeast(end));
             node.asSuperuser("checkpoint;");
         }
 
@@ -81,20 +76,16 @@ class ArchiveBacklogIT {
         lab.restart(old.name());
         Health.await(lab);
         lab.nodes()
-                .forEach(
-                        node ->
-                                await().atMost(TIMEOUT)
-                                        .until(
-                                                () ->
-                                                        position(node, SLOT)
-                                                                .filter(kept -> kept.atLeast(end))
-                                                                .isPresent()));
+                .forEach(node ->
+                        await().atMost(TIMEOUT)
+                                .until(() ->
+                                        position(node, SLOT)
+                                                .filter(kept -> kept.atLeast(end))
+                                                .isPresent()));
         LabAdoption.reapply(lab, file -> file.replace(lab.repository().section(), ""));
         lab.nodes()
-                .forEach(
-                        node ->
-                                await().atMost(TIMEOUT)
-                                        .until(() -> position(node, SLOT).isEmpty()));
+                .forEach(node ->
+                        await().atMost(TIMEOUT).until(() -> position(node, SLOT).isEmpty()));
     }
 
     private static Optional<Lsn> position(PostgresServer node, String query) throws SQLException {

@@ -25,12 +25,11 @@ class BackupIT extends BackupScenarios {
 
     @RegisterExtension
     static final AdoptedLab LAB =
-            new AdoptedLab(
-                    builder ->
-                            builder.withoutPools(3)
-                                    .schedulers(1)
-                                    .alertsSoon()
-                                    .with(LabPlan.Extra.PGBACKREST));
+            new AdoptedLab(builder ->
+                    builder.withoutPools(3)
+                            .schedulers(1)
+                            .alertsSoon()
+                            .with(LabPlan.Extra.PGBACKREST));
 
     /**
      * Settings that a user's pgbackrest.conf may contain and that pgbaton must override: where a

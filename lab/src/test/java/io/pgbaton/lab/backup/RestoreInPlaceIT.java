@@ -47,14 +47,13 @@ class RestoreInPlaceIT {
 
     @RegisterExtension
     static final AdoptedLab LAB =
-            new AdoptedLab(
-                    builder ->
-                            builder.etcd(1)
-                                    .coordinators(1)
-                                    .configurators(1)
-                                    .schedulers(1)
-                                    .with(LabPlan.Extra.PGBACKREST)
-                                    .newestPostgres());
+            new AdoptedLab(builder ->
+                    builder.etcd(1)
+                            .coordinators(1)
+                            .configurators(1)
+                            .schedulers(1)
+                            .with(LabPlan.Extra.PGBACKREST)
+                            .newestPostgres());
 
     /**
      * Changes the passwords of pgbaton's roles, so that the restored data rejects their current
@@ -161,14 +160,13 @@ class RestoreInPlaceIT {
 
         // When
         CompletableFuture<String> reported =
-                CompletableFuture.supplyAsync(
-                        () -> {
-                            try {
-                                return restore("--latest");
-                            } catch (LabFailure ended) {
-                                return ended.advice();
-                            }
-                        });
+                CompletableFuture.supplyAsync(() -> {
+                    try {
+                        return restore("--latest");
+                    } catch (LabFailure ended) {
+                        return ended.advice();
+                    }
+                });
         await().atMost(TIMEOUT).until(() -> status().contains("cannot go on: "));
         LabAdoption.cli(LAB.lab(), "restore", "--cancel");
 
@@ -333,10 +331,8 @@ class RestoreInPlaceIT {
         lab.nodes().forEach(node -> lab.kill(node.name()));
         new EtcdData(lab, "etcd1").wipe();
         lab.nodes()
-                .forEach(
-                        node ->
-                                Commands.run(
-                                        "sh", "-c", "rm -r \"$1\"*", "lose", data(node.name())));
+                .forEach(node ->
+                        Commands.run("sh", "-c", "rm -r \"$1\"*", "lose", data(node.name())));
         lab.node("pg1").prepare();
         Commands.runAsPostgres(
                 "",

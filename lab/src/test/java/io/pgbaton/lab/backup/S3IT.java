@@ -58,12 +58,11 @@ class S3IT {
 
     @RegisterExtension
     static final AdoptedLab LAB =
-            new AdoptedLab(
-                    builder ->
-                            builder.withoutPools(3)
-                                    .schedulers(1)
-                                    .with(LabPlan.Extra.PGBACKREST)
-                                    .with(LabPlan.Extra.S3));
+            new AdoptedLab(builder ->
+                    builder.withoutPools(3)
+                            .schedulers(1)
+                            .with(LabPlan.Extra.PGBACKREST)
+                            .with(LabPlan.Extra.S3));
 
     private final Lab lab = LAB.lab();
     private final S3Server s3 = lab.s3();

@@ -33,13 +33,12 @@ class FaultPlanTest {
 
         // Then
         assertThat(plan.rounds())
-                .allSatisfy(
-                        round -> {
-                            assertThat(round).hasSizeBetween(1, 2);
-                            assertThat(round.getFirst().delay()).isZero();
-                            assertThat(round.getFirst().kind().goesWith(round.getLast().kind()))
-                                    .isEqualTo(round.size() == 2);
-                        });
+                .allSatisfy(round -> {
+                    assertThat(round).hasSizeBetween(1, 2);
+                    assertThat(round.getFirst().delay()).isZero();
+                    assertThat(round.getFirst().kind().goesWith(round.getLast().kind()))
+                            .isEqualTo(round.size() == 2);
+                });
     }
 
     @Property(tries = 200)
@@ -49,12 +48,11 @@ class FaultPlanTest {
 
         // Then
         assertThat(plan.rounds().stream().flatMap(List::stream))
-                .allSatisfy(
-                        fault ->
-                                assertThat(fault.lasts().toMillis())
-                                        .isBetween(
-                                                fault.kind().shortest() * 1000L,
-                                                fault.kind().longest() * 1000L));
+                .allSatisfy(fault ->
+                        assertThat(fault.lasts().toMillis())
+                                .isBetween(
+                                        fault.kind().shortest() * 1000L,
+                                        fault.kind().longest() * 1000L));
     }
 
     @Example

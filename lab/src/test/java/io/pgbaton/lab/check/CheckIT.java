@@ -200,13 +200,12 @@ class CheckIT {
             // Then
             assertThat(stalled.sql("select count(*) from orders")).isEqualTo("0");
             assertThat(List.of(both.outputAsLine(), swapped.outputAsLine()))
-                    .allSatisfy(
-                            output ->
-                                    assertThat(output)
-                                            .contains(
-                                                    "seems to be managed by pg_auto_failover",
-                                                    "No confirmed commit would be lost, if %s is promoted."
-                                                            .formatted(synchronous.address())));
+                    .allSatisfy(output ->
+                            assertThat(output)
+                                    .contains(
+                                            "seems to be managed by pg_auto_failover",
+                                            "No confirmed commit would be lost, if %s is promoted."
+                                                    .formatted(synchronous.address())));
             assertThat(one.outputAsLine())
                     .contains("Whether confirmed commits could be lost is unknown.");
         }

@@ -106,9 +106,8 @@ class LabInputTest {
 
         // When / Then
         assertThatCode(json::check).doesNotThrowAnyException();
-        json.write(
-                () -> {
-                    throw new AssertionError("nobody reads it");
-                });
+        json.write(() -> {
+            throw new AssertionError("nobody reads it");
+        });
     }
 }

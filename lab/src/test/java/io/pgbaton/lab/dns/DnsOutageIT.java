@@ -42,13 +42,12 @@ class DnsOutageIT {
 
     @RegisterExtension
     static final AdoptedLab CLUSTER =
-            new AdoptedLab(
-                    builder ->
-                            builder.names()
-                                    .with(Extra.TLS)
-                                    .with(Extra.TLS_TO_NODES)
-                                    .coordinators(2)
-                                    .configurators(1));
+            new AdoptedLab(builder ->
+                    builder.names()
+                            .with(Extra.TLS)
+                            .with(Extra.TLS_TO_NODES)
+                            .coordinators(2)
+                            .configurators(1));
 
     private final NamedCluster named = new NamedCluster(CLUSTER);
 

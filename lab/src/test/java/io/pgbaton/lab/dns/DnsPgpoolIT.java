@@ -22,17 +22,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class DnsPgpoolIT {
     @RegisterExtension
     static final AdoptedLab CLUSTER =
-            new AdoptedLab(
-                    builder ->
-                            builder.names()
-                                    .with(Extra.PGPOOL)
-                                    .with(Extra.PGBOUNCER_VIA_PGPOOL)
-                                    .etcd(1)
-                                    .coordinators(1)
-                                    .configurators(1)
-                                    .jvmOption(
-                                            ServiceKind.FAILOVER_COORDINATOR,
-                                            "-Dpgbaton.switchover.deadline=5s"));
+            new AdoptedLab(builder ->
+                    builder.names()
+                            .with(Extra.PGPOOL)
+                            .with(Extra.PGBOUNCER_VIA_PGPOOL)
+                            .etcd(1)
+                            .coordinators(1)
+                            .configurators(1)
+                            .jvmOption(
+                                    ServiceKind.FAILOVER_COORDINATOR,
+                                    "-Dpgbaton.switchover.deadline=5s"));
 
     @Test
     void shouldSwitchOverAndFailOverWhileDnsIsSilent() {

@@ -41,12 +41,10 @@ record NamedCluster(AdoptedLab cluster) {
                 Duration.ofMillis(100),
                 () ->
                         cluster.lab().plan().nodeNames().stream()
-                                .allMatch(
-                                        source ->
-                                                source.equals(target)
-                                                        || address.equals(
-                                                                identities()
-                                                                        .address(source, target))));
+                                .allMatch(source ->
+                                        source.equals(target)
+                                                || address.equals(
+                                                        identities().address(source, target))));
         Await.until(
                 "the pools' hosts file to have " + address,
                 TIMEOUT,

@@ -86,10 +86,8 @@ final class ChangeConsumers implements AutoCloseable {
         engine =
                 DebeziumEngine.create(Json.class)
                         .using(settings)
-                        .notifying(
-                                change ->
-                                        debeziumRows.addAll(
-                                                ids(DEBEZIUM, String.valueOf(change.value()))))
+                        .notifying(change ->
+                                debeziumRows.addAll(ids(DEBEZIUM, String.valueOf(change.value()))))
                         .build();
         Thread.ofPlatform().daemon().name("debezium").start(engine);
     }

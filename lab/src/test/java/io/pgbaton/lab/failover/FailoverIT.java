@@ -103,26 +103,21 @@ class FailoverIT {
             // When
             alarm.raise();
             await().atMost(TIMEOUT)
-                    .until(
-                            () ->
-                                    etcd.get(Key.recovery(LabClusterFile.CLUSTER))
-                                            .filter(j -> j.phase() == RecoveryPhase.READOPTING)
-                                            .isPresent());
+                    .until(() ->
+                            etcd.get(Key.recovery(LabClusterFile.CLUSTER))
+                                    .filter(j -> j.phase() == RecoveryPhase.READOPTING)
+                                    .isPresent());
             alarm.reconnectPrimary();
             long reachable = System.nanoTime();
 
             // Then
             await().atMost(TIMEOUT)
-                    .untilAsserted(
-                            () ->
-                                    assertThat(etcd.get(Key.topology(LabClusterFile.CLUSTER)))
-                                            .hasValueSatisfying(
-                                                    now -> {
-                                                        assertThat(now.epoch())
-                                                                .isGreaterThan(before.epoch());
-                                                        assertThat(now.primary())
-                                                                .isEqualTo(primary.name());
-                                                    }));
+                    .untilAsserted(() ->
+                            assertThat(etcd.get(Key.topology(LabClusterFile.CLUSTER)))
+                                    .hasValueSatisfying(now -> {
+                                        assertThat(now.epoch()).isGreaterThan(before.epoch());
+                                        assertThat(now.primary()).isEqualTo(primary.name());
+                                    }));
             ADOPTED.awaitWrites(load);
             System.out.printf(
                     "%s serves again %d ms after it was reachable%n",

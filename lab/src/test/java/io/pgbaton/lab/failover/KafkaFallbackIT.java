@@ -56,23 +56,20 @@ class KafkaFallbackIT {
                         new Brokers(lab.kafkaBootstrap(), Map.of()), "/pgbaton/health-monitor/a")) {
             forger.signWith(new SigningKey());
             await().atMost(TIMEOUT)
-                    .until(
-                            () -> {
-                                forgeDeath(forger, before.primary());
-                                return Files.readString(log)
-                                                .indexOf(
-                                                        "ignoring an observation from Kafka", known)
-                                        >= 0;
-                            });
+                    .until(() -> {
+                        forgeDeath(forger, before.primary());
+                        return Files.readString(log)
+                                        .indexOf("ignoring an observation from Kafka", known)
+                                >= 0;
+                    });
             long enough =
                     forger.published()
                             + (long) FORGED_ROUNDS * VANTAGES.size() * lab.nodes().size();
             await().atMost(TIMEOUT)
-                    .until(
-                            () -> {
-                                forgeDeath(forger, before.primary());
-                                return forger.published() >= enough;
-                            });
+                    .until(() -> {
+                        forgeDeath(forger, before.primary());
+                        return forger.published() >= enough;
+                    });
         }
 
         // Then

@@ -60,7 +60,8 @@ class LogicalSlotIT {
                 """
                 create table %1$s (id bigint primary key); alter table %1$s owner to app;
                 alter role app replication; create publication changes for table %1$s;
-                select pg_create_logical_replication_slot('recvlogical', 'test_decoding', failover => true)"""
+                select pg_create_logical_replication_slot('recvlogical', 'test_decoding', failover => true)\
+                """
                         .formatted(LoadClient.TABLE));
         consumers = new ChangeConsumers(lab);
         String streaming = "select count(*) from pg_stat_replication where state = 'streaming'";
@@ -218,11 +219,10 @@ class LogicalSlotIT {
         Health.await(lab);
         await().atMost(TIMEOUT)
                 .pollInterval(2, TimeUnit.SECONDS)
-                .untilAsserted(
-                        () ->
-                                assertThat(LabAdoption.status(lab))
-                                        .containsPattern("debezium +synchronized")
-                                        .containsPattern("recvlogical +synchronized"));
+                .untilAsserted(() ->
+                        assertThat(LabAdoption.status(lab))
+                                .containsPattern("debezium +synchronized")
+                                .containsPattern("recvlogical +synchronized"));
     }
 
     private void assertConsumersHaveExactlyThePrimarysRows() {
@@ -230,25 +230,21 @@ class LogicalSlotIT {
         Set<Long> committed = rows();
         await().atMost(TIMEOUT)
                 .pollInterval(1, TimeUnit.SECONDS)
-                .untilAsserted(
-                        () -> {
-                            assertThat(missing(committed, consumers.receivedByRecvlogical()))
-                                    .as("missed by pg_recvlogical")
-                                    .isEmpty();
-                            assertThat(missing(committed, consumers.receivedByDebezium()))
-                                    .as("missed by Debezium")
-                                    .isEmpty();
-                        });
+                .untilAsserted(() -> {
+                    assertThat(missing(committed, consumers.receivedByRecvlogical()))
+                            .as("missed by pg_recvlogical")
+                            .isEmpty();
+                    assertThat(missing(committed, consumers.receivedByDebezium()))
+                            .as("missed by Debezium")
+                            .isEmpty();
+                });
         // A consumer can receive a row shortly before its commit becomes visible.
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> {
-                            Set<Long> received = new HashSet<>(consumers.receivedByDebezium());
-                            received.addAll(consumers.receivedByRecvlogical());
-                            assertThat(missing(received, rows()))
-                                    .as("lost by the primary")
-                                    .isEmpty();
-                        });
+                .untilAsserted(() -> {
+                    Set<Long> received = new HashSet<>(consumers.receivedByDebezium());
+                    received.addAll(consumers.receivedByRecvlogical());
+                    assertThat(missing(received, rows())).as("lost by the primary").isEmpty();
+                });
     }
 
     private static List<Long> missing(Set<Long> wanted, Set<Long> present) {

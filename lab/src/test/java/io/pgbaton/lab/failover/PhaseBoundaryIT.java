@@ -175,10 +175,8 @@ class PhaseBoundaryIT {
             assertThat(topology().primary()).isEqualTo(primary.name());
             assertThatTheJournalIsDone(RecoveryPhase.READOPTING);
             assertThat(ADOPTED.etcd().get(Key.epoch(LabClusterFile.CLUSTER, topology().epoch())))
-                    .hasValueSatisfying(
-                            record ->
-                                    assertThat(record.outcome())
-                                            .isEqualTo(EpochRecord.Outcome.READOPTED));
+                    .hasValueSatisfying(record ->
+                            assertThat(record.outcome()).isEqualTo(EpochRecord.Outcome.READOPTED));
             thaw.assertHarmless();
         }
         repairLab(fault, alarm::end);
@@ -264,11 +262,10 @@ class PhaseBoundaryIT {
             assertThat(topology().epoch().number()).isEqualTo(epoch);
             assertThat(Promises.of(lab))
                     .isNotEmpty()
-                    .allSatisfy(
-                            (node, promise) ->
-                                    assertThat(promise)
-                                            .isGreaterThanOrEqualTo(
-                                                    promises.getOrDefault(node, Promise.NONE)));
+                    .allSatisfy((node, promise) ->
+                            assertThat(promise)
+                                    .isGreaterThanOrEqualTo(
+                                            promises.getOrDefault(node, Promise.NONE)));
         }
 
         private static String log(String host) {

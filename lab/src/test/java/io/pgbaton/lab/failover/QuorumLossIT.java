@@ -163,14 +163,13 @@ class QuorumLossIT {
     private static void assertThatStatusTellsIt(String node) {
         assertThatExceptionOfType(LabFailure.class)
                 .isThrownBy(() -> LabAdoption.cli(lab, "status"))
-                .satisfies(
-                        ended -> {
-                            assertThat(ended.what()).endsWith("status 1");
-                            assertThat(ended.advice())
-                                    .contains("etcd has no quorum: pgbaton cannot fail over")
-                                    .contains("demotes no primary")
-                                    .contains(node);
-                        });
+                .satisfies(ended -> {
+                    assertThat(ended.what()).endsWith("status 1");
+                    assertThat(ended.advice())
+                            .contains("etcd has no quorum: pgbaton cannot fail over")
+                            .contains("demotes no primary")
+                            .contains(node);
+                });
     }
 
     private static void assertThatTheReportHasTheNodesButNoSecret(String node) {

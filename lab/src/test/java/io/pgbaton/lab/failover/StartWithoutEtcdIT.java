@@ -108,10 +108,9 @@ class StartWithoutEtcdIT {
         startEtcd();
         await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
-                .untilAsserted(
-                        () ->
-                                assertThat(LabAdoption.cli(lab, "audit"))
-                                        .contains("node-allow-start", "ann", "it's off"));
+                .untilAsserted(() ->
+                        assertThat(LabAdoption.cli(lab, "audit"))
+                                .contains("node-allow-start", "ann", "it's off"));
     }
 
     private void allowStart(String node) {

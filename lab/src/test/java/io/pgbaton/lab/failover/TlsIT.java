@@ -55,12 +55,11 @@ class TlsIT {
 
     @RegisterExtension
     private static final AdoptedLab CLUSTER =
-            new AdoptedLab(
-                    lab ->
-                            lab.withoutPools(3)
-                                    .gateways(1)
-                                    .with(LabPlan.Extra.TLS)
-                                    .with(LabPlan.Extra.TLS_TO_NODES));
+            new AdoptedLab(lab ->
+                    lab.withoutPools(3)
+                            .gateways(1)
+                            .with(LabPlan.Extra.TLS)
+                            .with(LabPlan.Extra.TLS_TO_NODES));
 
     @AfterAll
     static void close() {

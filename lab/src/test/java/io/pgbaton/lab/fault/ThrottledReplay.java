@@ -16,13 +16,13 @@ public final class ThrottledReplay implements AutoCloseable {
      */
     private static final String SCRIPT =
             """
-        while kill -STOP "$0"; do
-            read -r -t 0.2; (($? > 128)) || break
+            while kill -STOP "$0"; do
+                read -r -t 0.2; (($? > 128)) || break
+                kill -CONT "$0"
+                read -r -t 0.0003
+            done
             kill -CONT "$0"
-            read -r -t 0.0003
-        done
-        kill -CONT "$0"
-        """;
+            """;
 
     private final Process throttle;
 

@@ -85,10 +85,9 @@ final class Browser implements AutoCloseable {
                 .ignoring(StaleElementReferenceException.class)
                 .withMessage(
                         () -> selector + " to say \"" + text + "\"; the page:\n" + text("body"))
-                .until(
-                        page ->
-                                page.findElements(By.cssSelector(selector)).stream()
-                                        .anyMatch(found -> found.getText().contains(text)));
+                .until(page ->
+                        page.findElements(By.cssSelector(selector)).stream()
+                                .anyMatch(found -> found.getText().contains(text)));
     }
 
     String text(String selector) {
@@ -100,15 +99,14 @@ final class Browser implements AutoCloseable {
         new WebDriverWait(driver, TIMEOUT)
                 .ignoring(StaleElementReferenceException.class)
                 .withMessage(() -> selector + " to be enabled; the page:\n" + text("body"))
-                .until(
-                        page -> {
-                            WebElement found = page.findElement(By.cssSelector(selector));
-                            boolean ready = found.isDisplayed() && found.isEnabled();
-                            if (ready) {
-                                found.click();
-                            }
-                            return ready;
-                        });
+                .until(page -> {
+                    WebElement found = page.findElement(By.cssSelector(selector));
+                    boolean ready = found.isDisplayed() && found.isEnabled();
+                    if (ready) {
+                        found.click();
+                    }
+                    return ready;
+                });
     }
 
     /** Waits until the field can be used, and types into it. */

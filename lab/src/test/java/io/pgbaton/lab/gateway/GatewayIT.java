@@ -120,11 +120,9 @@ class GatewayIT {
 
         // Then
         await().atMost(TIMEOUT)
-                .until(
-                        () ->
-                                http.send(options, HttpResponse.BodyHandlers.discarding())
-                                                .statusCode()
-                                        == get(endpoint).statusCode());
+                .until(() ->
+                        http.send(options, HttpResponse.BodyHandlers.discarding()).statusCode()
+                                == get(endpoint).statusCode());
     }
 
     @Test
@@ -176,10 +174,8 @@ class GatewayIT {
             String opened = "io.pgbaton.alert.opened drill";
             await().atMost(TIMEOUT).until(() -> inbox.accepted("drill").equals(List.of(opened)));
             await().atMost(TIMEOUT)
-                    .until(
-                            () ->
-                                    LabAdoption.cli(LAB.lab(), "receivers")
-                                            .contains("accepting alerts"));
+                    .until(() ->
+                            LabAdoption.cli(LAB.lab(), "receivers").contains("accepting alerts"));
 
             // When
             LAB.lab().kill(GATEWAY);
@@ -188,13 +184,9 @@ class GatewayIT {
 
             // Then
             await().atMost(TIMEOUT)
-                    .until(
-                            () ->
-                                    inbox.accepted("drill")
-                                            .equals(
-                                                    List.of(
-                                                            opened,
-                                                            "io.pgbaton.alert.resolved drill")));
+                    .until(() ->
+                            inbox.accepted("drill")
+                                    .equals(List.of(opened, "io.pgbaton.alert.resolved drill")));
         } finally {
             LabAdoption.cli(LAB.lab(), "receivers", "remove", "drill");
         }

@@ -49,10 +49,9 @@ class GatewayOperationsIT {
         String target = LAB.topology().rule().voters().first();
         await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
-                .until(
-                        () ->
-                                ci.cli("switchover", "--dry-run", "--to", target)
-                                        .contains("blockers for a switchover"));
+                .until(() ->
+                        ci.cli("switchover", "--dry-run", "--to", target)
+                                .contains("blockers for a switchover"));
 
         // When
         try (LoadClient load = LAB.load()) {
@@ -67,11 +66,9 @@ class GatewayOperationsIT {
         assertThat(ci.cli("audit", "--limit", "1"))
                 .containsPattern("switchover +ci +token +succeeded +kernel update +to=" + target);
         await().atMost(TIMEOUT)
-                .until(
-                        () ->
-                                ci.cli("events")
-                                        .contains(
-                                                "switchover: succeeded, requested by ci (token)"));
+                .until(() ->
+                        ci.cli("events")
+                                .contains("switchover: succeeded, requested by ci (token)"));
         await().atMost(TIMEOUT)
                 .until(() -> LAB.etcd().below(AuditKeys.QUEUE, Object.class).isEmpty());
     }
@@ -85,20 +82,18 @@ class GatewayOperationsIT {
         Process follower = user.start(output, "events", "--follow");
         try {
             await().atMost(TIMEOUT)
-                    .until(
-                            () ->
-                                    Files.readString(output)
-                                            .contains("hold: succeeded, requested by follower"));
+                    .until(() ->
+                            Files.readString(output)
+                                    .contains("hold: succeeded, requested by follower"));
 
             // When
             user.cli("release");
 
             // Then
             await().atMost(TIMEOUT)
-                    .until(
-                            () ->
-                                    Files.readString(output)
-                                            .contains("release: succeeded, requested by follower"));
+                    .until(() ->
+                            Files.readString(output)
+                                    .contains("release: succeeded, requested by follower"));
             assertThat(Files.readString(output))
                     .containsOnlyOnce("hold: succeeded, requested by follower");
             LabAdoption.cli(lab, "tokens", "revoke", "follower");
@@ -128,10 +123,9 @@ class GatewayOperationsIT {
         }
         assertThat(user.cli("audit", "--json")).isEqualTo(LabAdoption.cli(lab, "audit", "--json"));
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(withoutNumbers(user.cli("status")))
-                                        .isEqualTo(withoutNumbers(LabAdoption.cli(lab, "status"))));
+                .untilAsserted(() ->
+                        assertThat(withoutNumbers(user.cli("status")))
+                                .isEqualTo(withoutNumbers(LabAdoption.cli(lab, "status"))));
         assertThat(failure(() -> user.cli("failover", "--force", "--reason", "test", "--dry-run")))
                 .contains("needs the role admin");
     }

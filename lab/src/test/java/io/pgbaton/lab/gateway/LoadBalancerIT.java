@@ -104,14 +104,13 @@ class LoadBalancerIT {
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .ignoreExceptionsInstanceOf(SQLException.class)
-                .untilAsserted(
-                        () ->
-                                assertThat(
-                                                List.of(
-                                                        serverBehind(port),
-                                                        serverBehind(port),
-                                                        serverBehind(port)))
-                                        .hasSameElementsAs(expected));
+                .untilAsserted(() ->
+                        assertThat(
+                                        List.of(
+                                                serverBehind(port),
+                                                serverBehind(port),
+                                                serverBehind(port)))
+                                .hasSameElementsAs(expected));
     }
 
     private static String serverBehind(int port) throws SQLException {

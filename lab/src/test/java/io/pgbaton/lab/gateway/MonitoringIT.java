@@ -158,10 +158,8 @@ class MonitoringIT {
                                     run.done(Instant.now(), "b", null)));
             await().atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(StoreUnavailable.class)
-                    .until(
-                            () ->
-                                    store.get(newest).isPresent()
-                                            || store.commit(null, taken) != null);
+                    .until(() ->
+                            store.get(newest).isPresent() || store.commit(null, taken) != null);
         }
     }
 

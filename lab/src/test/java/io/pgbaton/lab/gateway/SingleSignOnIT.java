@@ -43,23 +43,19 @@ class SingleSignOnIT {
 
     @RegisterExtension
     static final AdoptedLab LAB =
-            new AdoptedLab(
-                    builder ->
-                            builder.withoutPools(3)
-                                    .gateways(2)
-                                    .schedulers(1)
-                                    .with(LabPlan.Extra.PGBACKREST)
-                                    .jvmOption(
-                                            ServiceKind.GATEWAY,
-                                            "-Dpgbaton.oidc.issuer=" + Keycloak.ISSUER)
-                                    .jvmOption(
-                                            ServiceKind.GATEWAY, "-Dpgbaton.oidc.client-id=pgbaton")
-                                    .jvmOption(
-                                            ServiceKind.GATEWAY,
-                                            "-Dpgbaton.oidc.client-secret-file=" + secretFile())
-                                    .jvmOption(
-                                            ServiceKind.GATEWAY,
-                                            "-Dpgbaton.oidc.roles=dba=admin@orders"));
+            new AdoptedLab(builder ->
+                    builder.withoutPools(3)
+                            .gateways(2)
+                            .schedulers(1)
+                            .with(LabPlan.Extra.PGBACKREST)
+                            .jvmOption(
+                                    ServiceKind.GATEWAY, "-Dpgbaton.oidc.issuer=" + Keycloak.ISSUER)
+                            .jvmOption(ServiceKind.GATEWAY, "-Dpgbaton.oidc.client-id=pgbaton")
+                            .jvmOption(
+                                    ServiceKind.GATEWAY,
+                                    "-Dpgbaton.oidc.client-secret-file=" + secretFile())
+                            .jvmOption(
+                                    ServiceKind.GATEWAY, "-Dpgbaton.oidc.roles=dba=admin@orders"));
 
     @TempDir Path directory;
 
@@ -139,10 +135,8 @@ class SingleSignOnIT {
                 String later = "Bearer " + keycloak.accessToken("pgbaton", "ann");
                 await().atMost(TIMEOUT)
                         .pollInterval(Duration.ofSeconds(1))
-                        .until(
-                                () ->
-                                        release(Console.URL, "Authorization", later).statusCode()
-                                                == 401);
+                        .until(() ->
+                                release(Console.URL, "Authorization", later).statusCode() == 401);
                 console.open("audit", "ann (oidc)");
                 console.close();
                 browser.click("#login button");
@@ -188,15 +182,9 @@ class SingleSignOnIT {
             lab.kill(primary);
             await().atMost(TIMEOUT)
                     .ignoreException(LabFailure.class)
-                    .until(
-                            () ->
-                                    admin.cli(
-                                                    "failover",
-                                                    "--force",
-                                                    "--reason",
-                                                    "check",
-                                                    "--dry-run")
-                                            .contains("is possible"));
+                    .until(() ->
+                            admin.cli("failover", "--force", "--reason", "check", "--dry-run")
+                                    .contains("is possible"));
             console.open("failover", "Possible data loss");
             browser.type("dialog [name=reason]", "the primary");
             assertThat(console.canStart()).isFalse();

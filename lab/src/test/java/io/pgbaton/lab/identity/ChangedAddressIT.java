@@ -100,10 +100,9 @@ class ChangedAddressIT {
                     () ->
                             Commands.run("cat", lab.logs("pgbouncer1").getFirst().toString())
                                     .lines()
-                                    .anyMatch(
-                                            line ->
-                                                    line.contains(StagingCopy.ADDRESS)
-                                                            && line.contains("closing because")));
+                                    .anyMatch(line ->
+                                            line.contains(StagingCopy.ADDRESS)
+                                                    && line.contains("closing because")));
             hosts.resolve(name, address);
             configurators.forEach(lab::start);
 

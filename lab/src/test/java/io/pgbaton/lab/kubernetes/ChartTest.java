@@ -68,23 +68,19 @@ class ChartTest {
         assertThat(render("--set=" + values))
                 .filteredOn(object -> object.path("spec").has("template"))
                 .map(object -> object.at("/spec/template/spec"))
-                .map(
-                        pod ->
-                                pod.at("/containers/0/imagePullPolicy").asText()
-                                        + " "
-                                        + pod.path("nodeSelector")
-                                                .path("kubernetes.io/arch")
-                                                .asText())
+                .map(pod ->
+                        pod.at("/containers/0/imagePullPolicy").asText()
+                                + " "
+                                + pod.path("nodeSelector").path("kubernetes.io/arch").asText())
                 .containsOnly(policy + " " + architecture);
     }
 
     @Test
     void shouldOnlyPreferSeparateHostsForEtcd() throws IOException {
         assertThat(render())
-                .filteredOn(
-                        object ->
-                                kind(object).equals("StatefulSet")
-                                        && object.at("/metadata/name").asText().equals("etcd"))
+                .filteredOn(object ->
+                        kind(object).equals("StatefulSet")
+                                && object.at("/metadata/name").asText().equals("etcd"))
                 .singleElement()
                 .extracting(object -> object.at("/spec/template/spec").toString())
                 .asString()
@@ -128,18 +124,17 @@ class ChartTest {
         assertThat(objects)
                 .filteredOn(object -> object.path("spec").has("template"))
                 .hasSize(7)
-                .allSatisfy(
-                        object -> {
-                            JsonNode pod = object.at("/spec/template/spec");
-                            assertThat(
-                                            List.of(
-                                                    pod.at("/nodeSelector/pool"),
-                                                    pod.at("/tolerations/0/key"),
-                                                    pod.at("/priorityClassName"),
-                                                    pod.at("/imagePullSecrets/0/name")))
-                                    .extracting(JsonNode::asText)
-                                    .containsExactly("system", "system", "high", "login");
-                        });
+                .allSatisfy(object -> {
+                    JsonNode pod = object.at("/spec/template/spec");
+                    assertThat(
+                                    List.of(
+                                            pod.at("/nodeSelector/pool"),
+                                            pod.at("/tolerations/0/key"),
+                                            pod.at("/priorityClassName"),
+                                            pod.at("/imagePullSecrets/0/name")))
+                            .extracting(JsonNode::asText)
+                            .containsExactly("system", "system", "high", "login");
+                });
         assertThat(objects.toString())
                 .contains("broker:9093", "PGBATON_PROBE_TIMEOUT", "PodMonitor")
                 .doesNotContain("kafka:9092", "kafka-broker", "KAFKA_SSL");

@@ -39,16 +39,12 @@ record NetworkPolicies(List<JsonNode> policies) {
         return selector.path("matchLabels").properties().stream()
                         .allMatch(label -> label.getValue().equals(labels.get(label.getKey())))
                 && each(selector.path("matchExpressions"))
-                        .allMatch(
-                                expression ->
-                                        each(expression.path("values"))
-                                                .anyMatch(
-                                                        value ->
-                                                                value.equals(
-                                                                        labels.get(
-                                                                                expression
-                                                                                        .path("key")
-                                                                                        .asText()))));
+                        .allMatch(expression ->
+                                each(expression.path("values"))
+                                        .anyMatch(value ->
+                                                value.equals(
+                                                        labels.get(
+                                                                expression.path("key").asText()))));
     }
 
     private static Stream<JsonNode> each(JsonNode array) {

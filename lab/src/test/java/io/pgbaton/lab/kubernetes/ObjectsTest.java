@@ -183,15 +183,13 @@ class ObjectsTest {
         for (String kind : List.of("startupProbe", "livenessProbe")) {
             assertThat(pods.findValues(kind))
                     .isNotEmpty()
-                    .allSatisfy(
-                            probe -> {
-                                assertThat(probe.path("timeoutSeconds").asInt())
-                                        .isGreaterThanOrEqualTo(30);
-                                assertThat(
-                                                probe.path("periodSeconds").asInt()
-                                                        * probe.path("failureThreshold").asInt())
-                                        .isGreaterThanOrEqualTo(300);
-                            });
+                    .allSatisfy(probe -> {
+                        assertThat(probe.path("timeoutSeconds").asInt()).isGreaterThanOrEqualTo(30);
+                        assertThat(
+                                        probe.path("periodSeconds").asInt()
+                                                * probe.path("failureThreshold").asInt())
+                                .isGreaterThanOrEqualTo(300);
+                    });
         }
     }
 
@@ -211,11 +209,10 @@ class ObjectsTest {
         // Then
         assertThat(selectors)
                 .hasSizeGreaterThanOrEqualTo(3)
-                .allSatisfy(
-                        selector ->
-                                assertThat(selector.toString())
-                                        .contains("health-monitor")
-                                        .doesNotContain("vantage"));
+                .allSatisfy(selector ->
+                        assertThat(selector.toString())
+                                .contains("health-monitor")
+                                .doesNotContain("vantage"));
     }
 
     /**
@@ -310,14 +307,13 @@ class ObjectsTest {
         // Then
         assertThat(pods)
                 .isNotEmpty()
-                .allSatisfy(
-                        pod -> {
-                            Set<String> secrets = secrets(pod);
-                            assertThat(secrets).contains(others.split(" "));
-                            assertThat(secrets)
-                                    .hasSize((passwords + " " + others).strip().split(" ").length);
-                            assertThat(String.join(" ", secrets)).contains(passwords);
-                        });
+                .allSatisfy(pod -> {
+                    Set<String> secrets = secrets(pod);
+                    assertThat(secrets).contains(others.split(" "));
+                    assertThat(secrets)
+                            .hasSize((passwords + " " + others).strip().split(" ").length);
+                    assertThat(String.join(" ", secrets)).contains(passwords);
+                });
     }
 
     /**
@@ -349,22 +345,20 @@ class ObjectsTest {
         List<JsonNode> objects = built(overlay);
         List<JsonNode> containers =
                 pods(overlay, "").stream()
-                        .flatMap(
-                                pod ->
-                                        Stream.concat(
-                                                pod.path("initContainers").valueStream(),
-                                                pod.path("containers").valueStream()))
+                        .flatMap(pod ->
+                                Stream.concat(
+                                        pod.path("initContainers").valueStream(),
+                                        pod.path("containers").valueStream()))
                         .toList();
 
         // Then
         assertThat(containers)
                 .hasSizeGreaterThan(10)
-                .allSatisfy(
-                        container ->
-                                assertThat(container.path("securityContext").toString())
-                                        .contains("\"allowPrivilegeEscalation\":false")
-                                        .contains("\"readOnlyRootFilesystem\":true")
-                                        .contains("\"drop\":[\"ALL\"]"));
+                .allSatisfy(container ->
+                        assertThat(container.path("securityContext").toString())
+                                .contains("\"allowPrivilegeEscalation\":false")
+                                .contains("\"readOnlyRootFilesystem\":true")
+                                .contains("\"drop\":[\"ALL\"]"));
         assertThat(objects.toString())
                 .contains("\"pod-security.kubernetes.io/enforce\":\"restricted\"");
     }
@@ -397,13 +391,12 @@ class ObjectsTest {
 
     @Test
     void shouldRefuseAnEvenNumberOfMembersInEtcd() {
-        assertThatThrownBy(
-                        () ->
-                                Commands.run(
-                                        "env",
-                                        "HOSTNAME=etcd-0",
-                                        "ETCD_MEMBERS=4",
-                                        folder.resolve("k8s/images/pgbaton-etcd").toString()))
+        assertThatThrownBy(() ->
+                        Commands.run(
+                                "env",
+                                "HOSTNAME=etcd-0",
+                                "ETCD_MEMBERS=4",
+                                folder.resolve("k8s/images/pgbaton-etcd").toString()))
                 .hasMessageContaining("odd number");
     }
 
@@ -548,10 +541,9 @@ class ObjectsTest {
         String deployment = "apiVersion: apps/v1\nkind: Deployment\nspec: { " + spec + " }\n";
         assertThat(objects(deployment))
                 .hasSize(1)
-                .allSatisfy(
-                        object ->
-                                assertThatThrownBy(() -> check(object))
-                                        .isInstanceOf(JsonProcessingException.class));
+                .allSatisfy(object ->
+                        assertThatThrownBy(() -> check(object))
+                                .isInstanceOf(JsonProcessingException.class));
     }
 
     private static void check(JsonNode object) throws JsonProcessingException {

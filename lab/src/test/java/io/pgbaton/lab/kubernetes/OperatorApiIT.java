@@ -123,10 +123,8 @@ class OperatorApiIT extends OperatorApiFixture {
                         .kubectl()
                         .list("statefulsets,deployments,secrets", ORDERS.selector())
                         .stream()
-                        .filter(
-                                object ->
-                                        name(object)
-                                                .matches("orders|.*(scheduler|repository|setup).*"))
+                        .filter(object ->
+                                name(object).matches("orders|.*(scheduler|repository|setup).*"))
                         .toList());
     }
 
@@ -235,19 +233,17 @@ class OperatorApiIT extends OperatorApiFixture {
         return Stream.concat(
                         ORDERS.kubectl().list(KINDS, ORDERS.selector()).stream(),
                         SYSTEM.list("secrets", "").stream())
-                .filter(
-                        object ->
-                                !(name(object).equals("orders-pool")
-                                        && object.path("kind").asText().equals("StatefulSet")))
-                .map(
-                        object ->
-                                name(object)
-                                        + "@"
-                                        + object.path("metadata")
-                                                .path(
-                                                        object.path("metadata").has("generation")
-                                                                ? "generation"
-                                                                : "resourceVersion"))
+                .filter(object ->
+                        !(name(object).equals("orders-pool")
+                                && object.path("kind").asText().equals("StatefulSet")))
+                .map(object ->
+                        name(object)
+                                + "@"
+                                + object.path("metadata")
+                                        .path(
+                                                object.path("metadata").has("generation")
+                                                        ? "generation"
+                                                        : "resourceVersion"))
                 .toList();
     }
 }

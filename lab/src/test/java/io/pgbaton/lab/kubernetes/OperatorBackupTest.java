@@ -143,16 +143,15 @@ abstract class OperatorBackupTest {
         assertThat(ORDERS.sql("table lost")).containsExactly("found");
         COPY.sql("insert into steps values ('copy')");
         assertThat(ORDERS.sql("table steps")).containsExactly("before", "after");
-        assertThatThrownBy(
-                        () ->
-                                ChartRelease.pgbaton(
-                                        "--cluster",
-                                        ORDERS.id(),
-                                        "restore",
-                                        "--in-place",
-                                        "--latest",
-                                        "--confirm",
-                                        ORDERS.id()))
+        assertThatThrownBy(() ->
+                        ChartRelease.pgbaton(
+                                "--cluster",
+                                ORDERS.id(),
+                                "restore",
+                                "--in-place",
+                                "--latest",
+                                "--confirm",
+                                ORDERS.id()))
                 .hasMessageContaining("is a BatonCluster, which cannot be restored in place");
     }
 

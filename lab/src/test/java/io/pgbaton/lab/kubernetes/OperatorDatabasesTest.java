@@ -189,10 +189,8 @@ abstract class OperatorDatabasesTest {
 
     private static List<String> statementLimits() {
         return Stream.of("orders-0", "orders-1", "orders-2")
-                .map(
-                        node ->
-                                ORDERS.psql(node, "postgres", "show pg_stat_statements.max")
-                                        .getFirst())
+                .map(node ->
+                        ORDERS.psql(node, "postgres", "show pg_stat_statements.max").getFirst())
                 .toList();
     }
 

@@ -138,10 +138,8 @@ abstract class OperatorDriversTest {
                 () -> {
                     Map<String, Long> counts =
                             CLIENTS.logs().writes(CLIENTS.logs().pods()).stream()
-                                    .filter(
-                                            write ->
-                                                    write.acknowledged()
-                                                            && write.at().isAfter(since))
+                                    .filter(write ->
+                                            write.acknowledged() && write.at().isAfter(since))
                                     .collect(
                                             Collectors.groupingBy(
                                                     Clients.Write::client, Collectors.counting()));

@@ -71,10 +71,8 @@ abstract class OperatorFieldsTest extends OperatorApiFixture {
         edit("priorityClassName: null, affinity: { nodeAfinity: {} }", "False Rejected");
         edit("affinity: null, postgres: 15", "False VersionLowered");
         edit("postgres: 16", "True");
-        assertThatThrownBy(
-                        () ->
-                                CLUSTER.edit(
-                                        "import: { secret: a }, restore: { cluster: a, secret: a }"))
+        assertThatThrownBy(() ->
+                        CLUSTER.edit("import: { secret: a }, restore: { cluster: a, secret: a }"))
                 .hasMessageContaining("exclude each other");
     }
 

@@ -142,13 +142,10 @@ abstract class OperatorFleetTest {
             kube("kill", host);
 
             // Then
-            oldPrimaries.forEach(
-                    (id, old) ->
-                            ResourceCluster.await(
-                                    id + " to fail over",
-                                    () ->
-                                            !Set.of(old, "")
-                                                    .contains(primaryAt(gateway, token, id))));
+            oldPrimaries.forEach((id, old) ->
+                    ResourceCluster.await(
+                            id + " to fail over",
+                            () -> !Set.of(old, "").contains(primaryAt(gateway, token, id))));
         } finally {
             kube("start", "control");
             kube("start", host);

@@ -77,14 +77,11 @@ final class OperatorLab implements AutoCloseable {
         Map<String, String> environment = new HashMap<>();
         system.list("deployments", "").stream()
                 .filter(object -> object.at("/metadata/name").asText().equals("operator"))
-                .flatMap(
-                        deployment ->
-                                deployment.at("/spec/template/spec/containers/0/env").valueStream())
-                .forEach(
-                        variable ->
-                                environment.put(
-                                        variable.path("name").asText(),
-                                        variable.path("value").asText()));
+                .flatMap(deployment ->
+                        deployment.at("/spec/template/spec/containers/0/env").valueStream())
+                .forEach(variable ->
+                        environment.put(
+                                variable.path("name").asText(), variable.path("value").asText()));
         environment.put("PGBATON_ETCD_ENDPOINTS", String.join(",", ETCD, ETCD, ETCD));
         environment.put("QUARKUS_HTTP_HOST", "127.0.0.1");
         environment.put("XDG_CACHE_HOME", ApiServer.DIRECTORY.resolve("cache").toString());

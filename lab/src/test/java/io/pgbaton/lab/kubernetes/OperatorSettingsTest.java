@@ -57,16 +57,14 @@ abstract class OperatorSettingsTest {
                 .containsExactly("18");
         assertThat(SHOP.list("pods", ORDERS.selector()))
                 .hasSize(3)
-                .allSatisfy(
-                        pod -> {
-                            assertThat(pod.at("/metadata/labels/team").asText()).isEqualTo("shop");
-                            assertThat(pod.at("/metadata/annotations/example.com~1owner").asText())
-                                    .isEqualTo("ann");
-                            assertThat(pod.at("/spec/serviceAccountName").asText())
-                                    .isEqualTo("database");
-                            assertThat(pod.at("/spec/priority").asInt()).isEqualTo(1000);
-                            assertThat(pod.at("/spec/nodeName").asText()).isIn("node-2", "node-3");
-                        });
+                .allSatisfy(pod -> {
+                    assertThat(pod.at("/metadata/labels/team").asText()).isEqualTo("shop");
+                    assertThat(pod.at("/metadata/annotations/example.com~1owner").asText())
+                            .isEqualTo("ann");
+                    assertThat(pod.at("/spec/serviceAccountName").asText()).isEqualTo("database");
+                    assertThat(pod.at("/spec/priority").asInt()).isEqualTo(1000);
+                    assertThat(pod.at("/spec/nodeName").asText()).isIn("node-2", "node-3");
+                });
     }
 
     @Test

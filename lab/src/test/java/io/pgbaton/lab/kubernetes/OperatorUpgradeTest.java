@@ -58,14 +58,13 @@ abstract class OperatorUpgradeTest {
                 "hostaddr=127.0.0.1 host=orders.db.example.com sslmode=verify-full sslrootcert=/run/secrets/tls/ca.crt dbname=postgres user=dba password="
                         + ORDERS.secret("role-dba", "password");
         assertThat(ORDERS.psql(ORDERS.primary(), login, "show is_superuser")).containsExactly("on");
-        assertThatThrownBy(
-                        () ->
-                                ORDERS.psql(
-                                        "orders-0",
-                                        ORDERS.secret("role-dba", "uri")
-                                                .replace("-primary", "-rw")
-                                                .replace(":5432", ":6432"),
-                                        "select"))
+        assertThatThrownBy(() ->
+                        ORDERS.psql(
+                                "orders-0",
+                                ORDERS.secret("role-dba", "uri")
+                                        .replace("-primary", "-rw")
+                                        .replace(":5432", ":6432"),
+                                "select"))
                 .hasMessageContaining("authentication failed");
     }
 

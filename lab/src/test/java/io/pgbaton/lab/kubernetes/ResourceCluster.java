@@ -132,13 +132,12 @@ record ResourceCluster(Kubectl kubectl, String name) {
         return status.path("conditions")
                 .valueStream()
                 .filter(one -> one.path("type").asText().equals(type))
-                .map(
-                        one ->
-                                one.path("status").asText()
-                                        + " "
-                                        + one.path("reason").asText()
-                                        + ": "
-                                        + one.path("message").asText())
+                .map(one ->
+                        one.path("status").asText()
+                                + " "
+                                + one.path("reason").asText()
+                                + ": "
+                                + one.path("message").asText())
                 .findAny()
                 .orElse("");
     }

@@ -81,44 +81,41 @@ class HealthMonitorIT {
     @Test
     void shouldReportEachNodesRole() {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> {
-                            JsonNode primary = node("pg1").path("state");
-                            assertThat(primary.path("inRecovery").asBoolean()).isFalse();
-                            assertThat(primary.path("timeline").asInt()).isEqualTo(1);
-                            assertThat(primary.path("senders").findValuesAsText("name"))
-                                    .containsExactlyInAnyOrder("pg2", "pg3");
-                            JsonNode standby = node("pg2").path("state");
-                            assertThat(standby.path("inRecovery").asBoolean()).isTrue();
-                            assertThat(standby.path("receiver").path("status").asText())
-                                    .isEqualTo("streaming");
-                            assertThat(standby.path("receiver").path("senderHost").asText())
-                                    .isEqualTo("127.0.0.11");
-                        });
+                .untilAsserted(() -> {
+                    JsonNode primary = node("pg1").path("state");
+                    assertThat(primary.path("inRecovery").asBoolean()).isFalse();
+                    assertThat(primary.path("timeline").asInt()).isEqualTo(1);
+                    assertThat(primary.path("senders").findValuesAsText("name"))
+                            .containsExactlyInAnyOrder("pg2", "pg3");
+                    JsonNode standby = node("pg2").path("state");
+                    assertThat(standby.path("inRecovery").asBoolean()).isTrue();
+                    assertThat(standby.path("receiver").path("status").asText())
+                            .isEqualTo("streaming");
+                    assertThat(standby.path("receiver").path("senderHost").asText())
+                            .isEqualTo("127.0.0.11");
+                });
     }
 
     @Test
     void shouldReadItsHeartbeatOnAStandby() {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> {
-                            JsonNode standby = node("pg3").path("state");
-                            assertThat(standby.path("heartbeats").has("a")).isTrue();
-                            assertThat(standby.path("lagSeconds").asDouble()).isLessThan(30);
-                        });
+                .untilAsserted(() -> {
+                    JsonNode standby = node("pg3").path("state");
+                    assertThat(standby.path("heartbeats").has("a")).isTrue();
+                    assertThat(standby.path("lagSeconds").asDouble()).isLessThan(30);
+                });
     }
 
     @Test
     void shouldObserveThePool() {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> {
-                            JsonNode pool = observations().path("pools").path(0);
-                            assertThat(pool.path("reachable").asBoolean()).isTrue();
-                            assertThat(pool.path("targets").path("orders").asText())
-                                    .isEqualTo("127.0.0.11:5432");
-                            assertThat(pool.path("version").asText()).startsWith("PgBouncer");
-                        });
+                .untilAsserted(() -> {
+                    JsonNode pool = observations().path("pools").path(0);
+                    assertThat(pool.path("reachable").asBoolean()).isTrue();
+                    assertThat(pool.path("targets").path("orders").asText())
+                            .isEqualTo("127.0.0.11:5432");
+                    assertThat(pool.path("version").asText()).startsWith("PgBouncer");
+                });
     }
 
     @Test
@@ -141,12 +138,11 @@ class HealthMonitorIT {
         lab.kill("pg1");
         // Then
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> {
-                            assertThat(SEEN).anyMatch(HealthMonitorIT::refusedTwice);
-                            assertThat(SEEN).anyMatch(seen -> cutOff(seen, "pg2"));
-                            assertThat(SEEN).anyMatch(seen -> cutOff(seen, "pg3"));
-                        });
+                .untilAsserted(() -> {
+                    assertThat(SEEN).anyMatch(HealthMonitorIT::refusedTwice);
+                    assertThat(SEEN).anyMatch(seen -> cutOff(seen, "pg2"));
+                    assertThat(SEEN).anyMatch(seen -> cutOff(seen, "pg3"));
+                });
     }
 
     @Test
@@ -169,10 +165,9 @@ class HealthMonitorIT {
         lab.freeze("pg1");
         // Then
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(of("pg1", ProbeOutcome.SILENT))
-                                        .anyMatch(seen -> seen.outcomeAgeMillis() > 3000));
+                .untilAsserted(() ->
+                        assertThat(of("pg1", ProbeOutcome.SILENT))
+                                .anyMatch(seen -> seen.outcomeAgeMillis() > 3000));
         assertThat(of("pg1", ProbeOutcome.REFUSED)).isEmpty();
     }
 
@@ -213,24 +208,20 @@ class HealthMonitorIT {
             // The first transaction is slow, and one that timed out may still have been committed.
             await().atMost(TIMEOUT)
                     .ignoreException(StoreUnavailable.class)
-                    .until(
-                            () ->
-                                    store.commit(null, both).isPresent()
-                                            || store.get(Key.spec(LabClusterFile.CLUSTER))
-                                                    .isPresent());
+                    .until(() ->
+                            store.commit(null, both).isPresent()
+                                    || store.get(Key.spec(LabClusterFile.CLUSTER)).isPresent());
         }
     }
 
     private static void awaitAllAnswer() {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(observations().path("nodes"))
-                                        .hasSize(3)
-                                        .allSatisfy(
-                                                node ->
-                                                        assertThat(node.path("outcome").asText())
-                                                                .isEqualTo("ANSWERED")));
+                .untilAsserted(() ->
+                        assertThat(observations().path("nodes"))
+                                .hasSize(3)
+                                .allSatisfy(node ->
+                                        assertThat(node.path("outcome").asText())
+                                                .isEqualTo("ANSWERED")));
     }
 
     private static JsonNode etcd() {

@@ -33,13 +33,12 @@ class ClusterRemovalIT {
 
     @RegisterExtension
     static final AdoptedLab LAB =
-            new AdoptedLab(
-                    builder ->
-                            builder.etcd(1)
-                                    .coordinators(2)
-                                    .configurators(1)
-                                    .schedulers(1)
-                                    .with(LabPlan.Extra.PGBACKREST));
+            new AdoptedLab(builder ->
+                    builder.etcd(1)
+                            .coordinators(2)
+                            .configurators(1)
+                            .schedulers(1)
+                            .with(LabPlan.Extra.PGBACKREST));
 
     private final Lab lab = LAB.lab();
     private final List<String> nodes = lab.nodes().stream().map(PostgresServer::name).toList();

@@ -91,12 +91,11 @@ class NodeProceduresIT {
 
     private static void awaitVoter(String node, boolean voter) {
         await().atMost(TIMEOUT)
-                .until(
-                        () -> {
-                            Topology topology = CLUSTER.topology();
-                            return topology.pending() == null
-                                    && topology.rule().voters().contains(node) == voter;
-                        });
+                .until(() -> {
+                    Topology topology = CLUSTER.topology();
+                    return topology.pending() == null
+                            && topology.rule().voters().contains(node) == voter;
+                });
     }
 
     private void awaitValue(String node, String sql, String value) {

@@ -103,11 +103,9 @@ class OrderedFailoverIT {
         lab.kill(before.primary());
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
-                .untilAsserted(
-                        () ->
-                                assertThat(order("--dry-run"))
-                                        .contains(
-                                                "MISSING voter", "a forced failover is possible"));
+                .untilAsserted(() ->
+                        assertThat(order("--dry-run"))
+                                .contains("MISSING voter", "a forced failover is possible"));
 
         // Then
         assertThat(ADOPTED.topology()).isEqualTo(before);
@@ -174,12 +172,9 @@ class OrderedFailoverIT {
 
     private static void awaitRefusal(String veto) {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(
-                                                etcd.get(Key.refusal(LabClusterFile.CLUSTER))
-                                                        .map(Refusal::veto))
-                                        .contains(veto));
+                .untilAsserted(() ->
+                        assertThat(etcd.get(Key.refusal(LabClusterFile.CLUSTER)).map(Refusal::veto))
+                                .contains(veto));
     }
 
     private static String recorded(Topology sealed) {

@@ -77,12 +77,11 @@ class ParametersIT {
     void shouldRefuseWhatIsInvalidOrNotGrantedAndSetTheRest() {
         // When
         String refusal =
-                failure(
-                        () ->
-                                declare(
-                                        "fsync: off, full_page_writes: off, synchronous_commit: local, archive_command: x,"
-                                                + " shared_preload_libraries: x, jit_provider: x, work_mem: plenty,"
-                                                + " wrok_mem: 1MB, min_wal_size: 1MB, jit: off"));
+                failure(() ->
+                        declare(
+                                "fsync: off, full_page_writes: off, synchronous_commit: local, archive_command: x,"
+                                        + " shared_preload_libraries: x, jit_provider: x, work_mem: plenty,"
+                                        + " wrok_mem: 1MB, min_wal_size: 1MB, jit: off"));
 
         // Then
         assertThat(refusal)
@@ -137,11 +136,10 @@ class ParametersIT {
         assertThat(CLUSTER.topology().primary()).isEqualTo(primary);
         awaitEverywhere("shared_buffers", "64MB");
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(status())
-                                        .contains("drift on pg1, pg2, pg3")
-                                        .doesNotContain("restart pending"));
+                .untilAsserted(() ->
+                        assertThat(status())
+                                .contains("drift on pg1, pg2, pg3")
+                                .doesNotContain("restart pending"));
     }
 
     @Test
@@ -156,10 +154,9 @@ class ParametersIT {
         awaitEverywhere("max_connections", "100");
         await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
-                .untilAsserted(
-                        () ->
-                                assertThat(cli("restart", "--dry-run"))
-                                        .containsSubsequence(primary, "in place", early));
+                .untilAsserted(() ->
+                        assertThat(cli("restart", "--dry-run"))
+                                .containsSubsequence(primary, "in place", early));
 
         // When
         try (LoadClient load = CLUSTER.load()) {
@@ -216,16 +213,15 @@ class ParametersIT {
 
         // Then
         assertThatNoException()
-                .isThrownBy(
-                        () ->
-                                lab.node(CLUSTER.topology().primary())
-                                        .asSuperuser(
-                                                """
-                do $$ begin
-                  assert (select count(*) from pg_file_settings where setting = '1h') = 2;
-                  assert current_setting('statement_timeout') = '0' and current_setting('idle_session_timeout') = '0';
-                end $$
-                """));
+                .isThrownBy(() ->
+                        lab.node(CLUSTER.topology().primary())
+                                .asSuperuser(
+                                        """
+                                        do $$ begin
+                                          assert (select count(*) from pg_file_settings where setting = '1h') = 2;
+                                          assert current_setting('statement_timeout') = '0' and current_setting('idle_session_timeout') = '0';
+                                        end $$
+                                        """));
     }
 
     @Test
@@ -276,11 +272,10 @@ class ParametersIT {
     private void awaitEverywhere(String name, String value) {
         await().atMost(TIMEOUT)
                 .ignoreException(IllegalStateException.class)
-                .untilAsserted(
-                        () ->
-                                assertThat(everywhere("select current_setting('" + name + "')"))
-                                        .as(name)
-                                        .containsOnly(value));
+                .untilAsserted(() ->
+                        assertThat(everywhere("select current_setting('" + name + "')"))
+                                .as(name)
+                                .containsOnly(value));
     }
 
     private List<String> startTimes() {

@@ -43,15 +43,11 @@ class RaisedLimitIT {
         // Then
         await().atMost(TIMEOUT)
                 .ignoreException(IllegalStateException.class)
-                .untilAsserted(
-                        () ->
-                                assertThat(lab.nodes())
-                                        .map(
-                                                node ->
-                                                        ControlQuery.value(
-                                                                node,
-                                                                "show max_locks_per_transaction"))
-                                        .containsOnly("80"));
+                .untilAsserted(() ->
+                        assertThat(lab.nodes())
+                                .map(node ->
+                                        ControlQuery.value(node, "show max_locks_per_transaction"))
+                                .containsOnly("80"));
         try (LoadClient load = CLUSTER.load()) {
             CLUSTER.assertWritesGoOn(load, primary);
         }
@@ -65,14 +61,13 @@ class RaisedLimitIT {
         LabAdoption.reapply(lab, yaml -> yaml.replace(lab.restartScript().section(), ""));
         restartPrimaryWith("max_connections = 120");
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(LabAdoption.cli(lab, "status"))
-                                        .contains(
-                                                "an operator must first restart "
-                                                        + String.join(" and ", standbys),
-                                                "do not resume replay")
-                                        .doesNotContain("pg_wal_replay_resume"));
+                .untilAsserted(() ->
+                        assertThat(LabAdoption.cli(lab, "status"))
+                                .contains(
+                                        "an operator must first restart "
+                                                + String.join(" and ", standbys),
+                                        "do not resume replay")
+                                .doesNotContain("pg_wal_replay_resume"));
 
         try (LoadClient load = CLUSTER.load()) {
             CLUSTER.awaitWrites(load);
@@ -82,29 +77,19 @@ class RaisedLimitIT {
 
             // Then
             await().atMost(TIMEOUT)
-                    .untilAsserted(
-                            () ->
-                                    assertThat(
-                                                    CLUSTER.etcd()
-                                                            .get(
-                                                                    Key.refusal(
-                                                                            LabClusterFile
-                                                                                    .CLUSTER)))
-                                            .hasValueSatisfying(
-                                                    refusal ->
-                                                            assertThat(standbys)
-                                                                    .map(refusal.nodes()::get)
-                                                                    .allSatisfy(
-                                                                            why ->
-                                                                                    assertThat(why)
-                                                                                            .contains(
-                                                                                                    "do not resume replay"))));
+                    .untilAsserted(() ->
+                            assertThat(CLUSTER.etcd().get(Key.refusal(LabClusterFile.CLUSTER)))
+                                    .hasValueSatisfying(refusal ->
+                                            assertThat(standbys)
+                                                    .map(refusal.nodes()::get)
+                                                    .allSatisfy(why ->
+                                                            assertThat(why)
+                                                                    .contains(
+                                                                            "do not resume replay"))));
             assertThat(standbys)
-                    .map(
-                            node ->
-                                    ControlQuery.value(
-                                            lab.node(node),
-                                            "select pg_get_wal_replay_pause_state()"))
+                    .map(node ->
+                            ControlQuery.value(
+                                    lab.node(node), "select pg_get_wal_replay_pause_state()"))
                     .containsOnly("paused");
 
             // When

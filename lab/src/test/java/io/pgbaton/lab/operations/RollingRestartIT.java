@@ -49,16 +49,14 @@ class RollingRestartIT {
         // Given
         Topology before = ADOPTED.topology();
         lab.nodes()
-                .forEach(
-                        node ->
-                                node.asSuperuser(
-                                        "alter system set max_files_per_process = 900;\n"
-                                                + "select pg_reload_conf();\n"));
+                .forEach(node ->
+                        node.asSuperuser(
+                                "alter system set max_files_per_process = 900;\n"
+                                        + "select pg_reload_conf();\n"));
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))
-                                        .contains("pg1", "pg2", "pg3", "in this order"));
+                .untilAsserted(() ->
+                        assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))
+                                .contains("pg1", "pg2", "pg3", "in this order"));
 
         // When
         String reported;
@@ -91,12 +89,12 @@ class RollingRestartIT {
                     settings,
                     settingsBefore
                             + """
-                    shared_preload_libraries = 'auto_explain, "$libdir/pg_stat_statements", nosuch'
-                    work_mem = 'plenty'
-                    ssl = on
-                    ssl_cert_file = 'missing.crt'
-                    ssl_key_file = 'PG_VERSION'
-                    """);
+                            shared_preload_libraries = 'auto_explain, "$libdir/pg_stat_statements", nosuch'
+                            work_mem = 'plenty'
+                            ssl = on
+                            ssl_cert_file = 'missing.crt'
+                            ssl_key_file = 'PG_VERSION'
+                            """);
             Files.writeString(access, accessBefore + "host all all\n");
 
             // When
@@ -128,10 +126,9 @@ class RollingRestartIT {
         setLocks("set max_locks_per_transaction = 32");
         await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
-                .untilAsserted(
-                        () ->
-                                assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))
-                                        .contains("pg1", "pg2", "pg3", "in place"));
+                .untilAsserted(() ->
+                        assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))
+                                .contains("pg1", "pg2", "pg3", "in place"));
 
         // When
         LabAdoption.cli(lab, "restart");
@@ -145,10 +142,9 @@ class RollingRestartIT {
         // When: the limit is raised again
         setLocks("reset max_locks_per_transaction");
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))
-                                        .contains("pg1", "pg2", "pg3"));
+                .untilAsserted(() ->
+                        assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))
+                                .contains("pg1", "pg2", "pg3"));
         LabAdoption.cli(lab, "restart");
 
         // Then
@@ -184,10 +180,8 @@ class RollingRestartIT {
 
     private static void setLocks(String how) {
         lab.nodes()
-                .forEach(
-                        node ->
-                                node.asSuperuser(
-                                        "alter system " + how + ";\nselect pg_reload_conf();\n"));
+                .forEach(node ->
+                        node.asSuperuser("alter system " + how + ";\nselect pg_reload_conf();\n"));
     }
 
     @Test

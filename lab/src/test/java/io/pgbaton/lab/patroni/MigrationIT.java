@@ -104,15 +104,9 @@ class MigrationIT {
         Files.writeString(file, Files.readString(file).replace(right, wrong));
 
         // When, Then
-        assertThatThrownBy(
-                        () ->
-                                LabAdoption.cli(
-                                        lab,
-                                        "migrate",
-                                        "from-patroni",
-                                        "--dry-run",
-                                        "-f",
-                                        file.toString()))
+        assertThatThrownBy(() ->
+                        LabAdoption.cli(
+                                lab, "migrate", "from-patroni", "--dry-run", "-f", file.toString()))
                 .isInstanceOfSatisfying(
                         LabFailure.class,
                         failure -> assertThat(failure.advice()).contains(message));
@@ -131,18 +125,17 @@ class MigrationIT {
         int logged = cluster.log(standby).length();
 
         // When
-        cluster.withoutDisruption(
-                () -> {
-                    lab.nodes().forEach(node -> cluster.agents.start(node.name()));
-                    cluster.awaitAlert("patroni-running", "Patroni is running on");
-                    cluster.patroniKey("put", "failover", Json.write(Map.of("member", standby)));
-                    cluster.await(
-                            "the agent to try to become the leader",
-                            () ->
-                                    cluster.log(standby)
-                                            .substring(logged)
-                                            .contains("Could not take out TTL lock"));
-                });
+        cluster.withoutDisruption(() -> {
+            lab.nodes().forEach(node -> cluster.agents.start(node.name()));
+            cluster.awaitAlert("patroni-running", "Patroni is running on");
+            cluster.patroniKey("put", "failover", Json.write(Map.of("member", standby)));
+            cluster.await(
+                    "the agent to try to become the leader",
+                    () ->
+                            cluster.log(standby)
+                                    .substring(logged)
+                                    .contains("Could not take out TTL lock"));
+        });
 
         // Then
         assertThat(
@@ -160,31 +153,26 @@ class MigrationIT {
         cluster.withoutAgentCommands();
 
         // When, Then
-        cluster.withoutDisruption(
-                () -> {
-                    cluster.request(Engine.STREAMING);
-                    cluster.awaitMigration(now -> now.status().contains("systemctl mask"));
-                    cluster.agents.stop("pg1");
-                    cluster.agents.stop("pg2");
-                    assertThat(
-                                    cluster.awaitMigration(
-                                                    now ->
-                                                            now.status()
-                                                                    .startsWith(
-                                                                            "stop Patroni on pg3, in"))
-                                            .phase())
-                            .isEqualTo(Phase.GUARDED);
-                    cluster.agents.stop("pg3");
-                    cluster.awaitMigration(Migration::finished);
-                    cluster.request(Engine.PATRONI);
-                    assertThat(
-                                    cluster.awaitMigration(
-                                                    now -> now.status().contains("systemctl start"))
-                                            .phase())
-                            .isEqualTo(Phase.PGBATON);
-                    lab.nodes().forEach(node -> cluster.agents.start(node.name()));
-                    cluster.awaitMigration(Migration::finished);
-                });
+        cluster.withoutDisruption(() -> {
+            cluster.request(Engine.STREAMING);
+            cluster.awaitMigration(now -> now.status().contains("systemctl mask"));
+            cluster.agents.stop("pg1");
+            cluster.agents.stop("pg2");
+            assertThat(
+                            cluster.awaitMigration(now ->
+                                            now.status().startsWith("stop Patroni on pg3, in"))
+                                    .phase())
+                    .isEqualTo(Phase.GUARDED);
+            cluster.agents.stop("pg3");
+            cluster.awaitMigration(Migration::finished);
+            cluster.request(Engine.PATRONI);
+            assertThat(
+                            cluster.awaitMigration(now -> now.status().contains("systemctl start"))
+                                    .phase())
+                    .isEqualTo(Phase.PGBATON);
+            lab.nodes().forEach(node -> cluster.agents.start(node.name()));
+            cluster.awaitMigration(Migration::finished);
+        });
     }
 
     @Test
@@ -196,15 +184,13 @@ class MigrationIT {
         cluster.awaitPhase(Phase.GUARDED);
 
         // When, Then
-        cluster.withoutLoss(
-                () -> {
-                    lab.kill(old);
-                    cluster.awaitAlert(
-                            "migration-unfinished",
-                            "To restore writes, run: pgbaton migrate to-patroni");
-                    assertThat(cluster.writable()).isEmpty();
-                    cluster.request(Engine.PATRONI);
-                });
+        cluster.withoutLoss(() -> {
+            lab.kill(old);
+            cluster.awaitAlert(
+                    "migration-unfinished", "To restore writes, run: pgbaton migrate to-patroni");
+            assertThat(cluster.writable()).isEmpty();
+            cluster.request(Engine.PATRONI);
+        });
         lab.start(old);
     }
 
@@ -216,12 +202,11 @@ class MigrationIT {
         String old = cluster.primary();
 
         // When
-        cluster.withoutLoss(
-                () -> {
-                    cluster.request(Engine.PATRONI);
-                    cluster.awaitPhase(Phase.GUARDED);
-                    lab.kill(old);
-                });
+        cluster.withoutLoss(() -> {
+            cluster.request(Engine.PATRONI);
+            cluster.awaitPhase(Phase.GUARDED);
+            lab.kill(old);
+        });
 
         // Then
         assertThat(cluster.primary()).isNotEqualTo(old);
@@ -231,13 +216,12 @@ class MigrationIT {
     @ParameterizedTest
     @EnumSource(names = {"PAUSED", "GUARDED"})
     void shouldBeUndoneAndResumedByTheNextDecider(Phase phase) {
-        cluster.withoutDisruption(
-                () -> {
-                    interrupt(Engine.STREAMING, phase, () -> cluster.request(Engine.PATRONI));
-                    interrupt(Engine.STREAMING, phase, () -> {});
-                    cluster.commands.awaitReplication(2);
-                    interrupt(Engine.PATRONI, phase, () -> {});
-                });
+        cluster.withoutDisruption(() -> {
+            interrupt(Engine.STREAMING, phase, () -> cluster.request(Engine.PATRONI));
+            interrupt(Engine.STREAMING, phase, () -> {});
+            cluster.commands.awaitReplication(2);
+            interrupt(Engine.PATRONI, phase, () -> {});
+        });
     }
 
     private static void interrupt(Engine target, Phase phase, Runnable afterwards) {
@@ -258,12 +242,11 @@ class MigrationIT {
         cluster.synchronousMode(mode, names);
 
         // When
-        cluster.withoutDisruption(
-                () -> {
-                    cluster.commands.fromPatroni();
-                    cluster.commands.awaitReplication(2);
-                    cluster.commands.toPatroni();
-                });
+        cluster.withoutDisruption(() -> {
+            cluster.commands.fromPatroni();
+            cluster.commands.awaitReplication(2);
+            cluster.commands.toPatroni();
+        });
 
         // Then
         cluster.await("Patroni's own setting", () -> cluster.standbyNames().matches(names));

@@ -113,11 +113,10 @@ final class MigrationLab {
 
     /** Waits until the migration has reached or passed a phase. */
     void awaitPhase(Phase phase) {
-        awaitMigration(
-                now ->
-                        now.target() == Engine.PATRONI
-                                ? now.phase().compareTo(phase) <= 0
-                                : now.phase().compareTo(phase) >= 0);
+        awaitMigration(now ->
+                now.target() == Engine.PATRONI
+                        ? now.phase().compareTo(phase) <= 0
+                        : now.phase().compareTo(phase) >= 0);
     }
 
     void awaitAlert(String name, String text) {
@@ -220,11 +219,10 @@ final class MigrationLab {
     void withoutDisruption(Runnable action) {
         List<String> starts = onAllNodes("select pg_postmaster_start_time()");
         LoadReport report =
-                withoutLoss(
-                        () -> {
-                            action.run();
-                            LabPools.awaitSettled(lab);
-                        });
+                withoutLoss(() -> {
+                    action.run();
+                    LabPools.awaitSettled(lab);
+                });
         assertThat(report.hasNoErrors()).as("%s", report).isTrue();
         assertThat(onAllNodes("select pg_postmaster_start_time()")).isEqualTo(starts);
     }

@@ -157,11 +157,9 @@ class PatroniIT {
         // Then
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(
-                        () ->
-                                assertThat(LabAdoption.status(lab))
-                                        .contains(
-                                                "alter subscription feed set (synchronous_commit = on)"));
+                .untilAsserted(() ->
+                        assertThat(LabAdoption.status(lab))
+                                .contains("alter subscription feed set (synchronous_commit = on)"));
         primary.asSuperuser("drop subscription feed");
     }
 

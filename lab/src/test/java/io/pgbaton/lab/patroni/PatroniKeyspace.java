@@ -47,13 +47,12 @@ record PatroniKeyspace(Map<String, Written> keys) {
     Map<String, Written> writtenByOthers(PatroniKeyspace later) {
         Map<String, Written> others = new TreeMap<>(later.keys);
         others.entrySet()
-                .removeIf(
-                        entry -> {
-                            Written before = keys.get(entry.getKey());
-                            long lease = entry.getValue().lease();
-                            return entry.getValue().equals(before)
-                                    || before != null && lease != 0 && lease == before.lease();
-                        });
+                .removeIf(entry -> {
+                    Written before = keys.get(entry.getKey());
+                    long lease = entry.getValue().lease();
+                    return entry.getValue().equals(before)
+                            || before != null && lease != 0 && lease == before.lease();
+                });
         return others;
     }
 }

@@ -49,15 +49,14 @@ class PgpoolChainIT {
 
     @RegisterExtension
     static final AdoptedLab ADOPTED =
-            new AdoptedLab(
-                    builder ->
-                            builder.etcd(1)
-                                    .coordinators(1)
-                                    .with(Extra.PGPOOL)
-                                    .with(Extra.PGBOUNCER_VIA_PGPOOL)
-                                    .jvmOption(
-                                            ServiceKind.FAILOVER_COORDINATOR,
-                                            "-Dpgbaton.switchover.deadline=5s"));
+            new AdoptedLab(builder ->
+                    builder.etcd(1)
+                            .coordinators(1)
+                            .with(Extra.PGPOOL)
+                            .with(Extra.PGBOUNCER_VIA_PGPOOL)
+                            .jvmOption(
+                                    ServiceKind.FAILOVER_COORDINATOR,
+                                    "-Dpgbaton.switchover.deadline=5s"));
 
     @Test
     void I16_shouldDetachACopyThatTakesThePrimarysAddress() {
@@ -77,15 +76,11 @@ class PgpoolChainIT {
                     TIMEOUT,
                     () ->
                             CONFIGURATORS.stream()
-                                    .anyMatch(
-                                            name ->
-                                                    Commands.run(
-                                                                    "cat",
-                                                                    lab.logs(name)
-                                                                            .getFirst()
-                                                                            .toString())
-                                                            .contains(
-                                                                    "detaching an unidentified server")));
+                                    .anyMatch(name ->
+                                            Commands.run(
+                                                            "cat",
+                                                            lab.logs(name).getFirst().toString())
+                                                    .contains("detaching an unidentified server")));
             Await.until("pgpool-II to refuse writes", TIMEOUT, () -> !acceptsWrites(lab));
         } finally {
             lab.start(primary);
@@ -247,14 +242,11 @@ class PgpoolChainIT {
         Map<String, String> wanted = new TreeMap<>();
         ADOPTED.lab()
                 .nodes()
-                .forEach(
-                        node ->
-                                wanted.put(
-                                        node.address(),
-                                        (detached.contains(node.name()) ? "down " : "up ")
-                                                + (node.name().equals(primary)
-                                                        ? "primary"
-                                                        : "standby")));
+                .forEach(node ->
+                        wanted.put(
+                                node.address(),
+                                (detached.contains(node.name()) ? "down " : "up ")
+                                        + (node.name().equals(primary) ? "primary" : "standby")));
         Await.until("pgpool to use " + wanted, TIMEOUT, () -> nodes().equals(wanted));
     }
 

@@ -103,10 +103,9 @@ class PoolConfiguratorIT {
 
     /** Waits for the reload of the current epoch, which would undo a {@code SET} on the console. */
     private static void awaitDeferredReload() {
-        soon(
-                () ->
-                        assertThat(Files.readString(lab.pgbouncer().fragment()))
-                                .contains("epoch=" + epoch));
+        soon(() ->
+                assertThat(Files.readString(lab.pgbouncer().fragment()))
+                        .contains("epoch=" + epoch));
         LabPools.awaitSettled(lab);
     }
 
@@ -116,12 +115,11 @@ class PoolConfiguratorIT {
         seal("pg2");
         // Then
         soon(() -> assertThat(server()).isEqualTo(address("pg2")));
-        soon(
-                () ->
-                        assertThat(store.get(APPLIED).map(stored -> stored.value()))
-                                .get()
-                                .matches(a -> a.epoch().number() == epoch)
-                                .matches(a -> a.target().equals(address("pg2") + ":5432")));
+        soon(() ->
+                assertThat(store.get(APPLIED).map(stored -> stored.value()))
+                        .get()
+                        .matches(a -> a.epoch().number() == epoch)
+                        .matches(a -> a.target().equals(address("pg2") + ":5432")));
     }
 
     /**
@@ -204,10 +202,8 @@ class PoolConfiguratorIT {
             put(Key.identities(CLUSTER), new Identities(null, Map.of("pg1", primary)));
 
             // Then
-            soon(
-                    () ->
-                            assertThat(Files.readString(log).substring(logged))
-                                    .contains("RELOAD command"));
+            soon(() ->
+                    assertThat(Files.readString(log).substring(logged)).contains("RELOAD command"));
             assertThat(Files.readString(lab.pgbouncer().fragment())).contains("connect_query");
             assertThat(Files.readString(log).substring(logged))
                     .doesNotContain("connect string changed");
@@ -215,10 +211,9 @@ class PoolConfiguratorIT {
         } finally {
             delayLogins(0);
             remove(Key.identities(CLUSTER));
-            soon(
-                    () ->
-                            assertThat(Files.readString(lab.pgbouncer().fragment()))
-                                    .doesNotContain("connect_query"));
+            soon(() ->
+                    assertThat(Files.readString(lab.pgbouncer().fragment()))
+                            .doesNotContain("connect_query"));
         }
     }
 
@@ -285,11 +280,10 @@ class PoolConfiguratorIT {
                             .withPhase(RecoveryPhase.REVOKING));
 
             // Then
-            soon(
-                    () ->
-                            assertThat(console("SHOW DATABASES", "paused"))
-                                    .filteredOn("1"::equals)
-                                    .hasSize(55));
+            soon(() ->
+                    assertThat(console("SHOW DATABASES", "paused"))
+                            .filteredOn("1"::equals)
+                            .hasSize(55));
             await().during(Duration.ofSeconds(1)).until(() -> !quiet(next));
             assertThat(console("SHOW CLIENTS", "database"))
                     .filteredOn("pgbouncer"::equals)
@@ -339,23 +333,21 @@ class PoolConfiguratorIT {
     @Test
     void shouldNotResumeADatabaseThatAnOperatorPaused() throws Exception {
         // Given
-        soon(
-                () -> {
-                    if (!paused()) {
-                        console("PAUSE orders", "paused");
-                    }
-                    assertThat(store.get(Key.byHand(CLUSTER, "rw"))).isPresent();
-                });
+        soon(() -> {
+            if (!paused()) {
+                console("PAUSE orders", "paused");
+            }
+            assertThat(store.get(Key.byHand(CLUSTER, "rw"))).isPresent();
+        });
 
         // When
         seal("pg2");
 
         // Then
-        soon(
-                () ->
-                        assertThat(console("SHOW DATABASES", "host"))
-                                .contains(address("pg2"))
-                                .doesNotContain(address("pg1")));
+        soon(() ->
+                assertThat(console("SHOW DATABASES", "host"))
+                        .contains(address("pg2"))
+                        .doesNotContain(address("pg1")));
         assertThat(paused()).isTrue();
         console("RESUME orders", "paused");
         soon(() -> assertThat(server()).isEqualTo(address("pg2")));

@@ -88,11 +88,10 @@ final class FactsLab implements BeforeAllCallback, AfterEachCallback, AfterAllCa
         }
         String end = primary().flushed();
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> {
-                            assertThat(standby.receiverStatus()).isEqualTo("streaming");
-                            assertThat(standby.replayedUpTo(end)).isTrue();
-                        });
+                .untilAsserted(() -> {
+                    assertThat(standby.receiverStatus()).isEqualTo("streaming");
+                    assertThat(standby.replayedUpTo(end)).isTrue();
+                });
         return standby;
     }
 

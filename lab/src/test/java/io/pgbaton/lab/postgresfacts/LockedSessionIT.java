@@ -52,12 +52,11 @@ class LockedSessionIT {
         try (ControlSession older = open(OLDER)) {
             CompletableFuture<?> sleeps = start(() -> older.execute("select pg_sleep(3600)"));
             await().atMost(FactsLab.TIMEOUT)
-                    .until(
-                            () ->
-                                    facts.primary()
-                                            .isTrue(
-                                                    "select exists (select from pg_stat_activity"
-                                                            + " where wait_event = 'PgSleep')"));
+                    .until(() ->
+                            facts.primary()
+                                    .isTrue(
+                                            "select exists (select from pg_stat_activity"
+                                                    + " where wait_event = 'PgSleep')"));
 
             // When
             try (ControlSession newer = open(NEWER)) {
@@ -161,14 +160,13 @@ class LockedSessionIT {
     private static <T> CompletableFuture<T> start(Callable<T> work) {
         CompletableFuture<T> done = new CompletableFuture<>();
         Thread.ofVirtual()
-                .start(
-                        () -> {
-                            try {
-                                done.complete(work.call());
-                            } catch (Exception e) {
-                                done.completeExceptionally(e);
-                            }
-                        });
+                .start(() -> {
+                    try {
+                        done.complete(work.call());
+                    } catch (Exception e) {
+                        done.completeExceptionally(e);
+                    }
+                });
         return done;
     }
 }

@@ -140,11 +140,10 @@ class RevocationIT {
         }
         await().atMost(FactsLab.TIMEOUT)
                 .ignoreExceptions()
-                .until(
-                        () -> {
-                            looks.add(standby.pauseState());
-                            return looks.getLast() == null;
-                        });
+                .until(() -> {
+                    looks.add(standby.pauseState());
+                    return looks.getLast() == null;
+                });
         assertThat(looks).doesNotContain("paused");
     }
 
@@ -226,12 +225,11 @@ class RevocationIT {
         facts.lab().freeze("pg1");
         standby.setAndLoad("primary_conninfo", fromScratch);
         await().atMost(FactsLab.TIMEOUT)
-                .until(
-                        () ->
-                                standby.isTrue(
-                                        "select exists (select from pg_stat_activity where"
-                                                + " backend_type = 'walreceiver' and"
-                                                + " wait_event ilike 'libpqwalreceiverconnect')"));
+                .until(() ->
+                        standby.isTrue(
+                                "select exists (select from pg_stat_activity where"
+                                        + " backend_type = 'walreceiver' and"
+                                        + " wait_event ilike 'libpqwalreceiverconnect')"));
     }
 
     private static @Nullable String statusWhileConnecting(FactsNode standby) {

@@ -122,12 +122,11 @@ class RejoinIT {
                         .orElseThrow();
         assertThat(rejoin.how()).isEqualTo(Rejoin.How.REWOUND);
         assertThat(rejoin.lost())
-                .satisfies(
-                        lost -> {
-                            assertThat(lost.transactions()).isGreaterThanOrEqualTo(UNACKNOWLEDGED);
-                            assertThat(lost.discardedBytes()).isPositive();
-                            assertThat(lost.timeline()).isEqualTo(before.timeline());
-                        });
+                .satisfies(lost -> {
+                    assertThat(lost.transactions()).isGreaterThanOrEqualTo(UNACKNOWLEDGED);
+                    assertThat(lost.discardedBytes()).isPositive();
+                    assertThat(lost.timeline()).isEqualTo(before.timeline());
+                });
         assertThat(LabAdoption.cli(CLUSTER.lab(), "history", after.epoch().toString()))
                 .contains(primary.name() + ", rewound", "; lost " + rejoin.lost());
         assertThat(DIVERGED.rowsOn(primary)).isZero();

@@ -52,9 +52,8 @@ class RequiredSettingsTest {
                 .containsExactlyInAnyOrder(
                         "wal_receiver_timeout", "shared_preload_libraries", "reserved_connections");
         assertThat(fixed())
-                .allSatisfy(
-                        (name, value) ->
-                                assertThat(installed.getOrDefault(name, value)).isEqualTo(value));
+                .allSatisfy((name, value) ->
+                        assertThat(installed.getOrDefault(name, value)).isEqualTo(value));
     }
 
     @Test
@@ -81,9 +80,8 @@ class RequiredSettingsTest {
                                 .results()
                                 .map(name -> name.group(1)))
                 .containsExactlyInAnyOrderElementsOf(settings(read(LIST)).keySet());
-        fixed().forEach(
-                        (name, value) ->
-                                assertThat(firstColumn).contains("`" + name + " = " + value + "`"));
+        fixed().forEach((name, value) ->
+                assertThat(firstColumn).contains("`" + name + " = " + value + "`"));
     }
 
     @Test

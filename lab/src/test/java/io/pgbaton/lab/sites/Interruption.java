@@ -35,9 +35,7 @@ enum Interruption {
 
     private static boolean noStreamCrosses(Lab lab) {
         return lab.nodes().stream()
-                .noneMatch(
-                        node ->
-                                new NodeData(node)
-                                        .feedsAnyOf(Site.of(node.name()).other().nodes()));
+                .noneMatch(node ->
+                        new NodeData(node).feedsAnyOf(Site.of(node.name()).other().nodes()));
     }
 }

@@ -140,18 +140,16 @@ class SiteFaultsIT {
         try (SiteClients clients = SiteClients.at(lab, Site.A)) {
             lab.sites().cutLink();
             Site.A.nodes()
-                    .forEach(
-                            node ->
-                                    lab.node(node)
-                                            .asSuperuser(
-                                                    "ALTER SYSTEM SET max_slot_wal_keep_size = '2MB';\nSELECT pg_reload_conf();\n"));
+                    .forEach(node ->
+                            lab.node(node)
+                                    .asSuperuser(
+                                            "ALTER SYSTEM SET max_slot_wal_keep_size = '2MB';\nSELECT pg_reload_conf();\n"));
             removeOldWal(clients, before.primary());
             Site.A.nodes()
-                    .forEach(
-                            node ->
-                                    lab.node(node)
-                                            .asSuperuser(
-                                                    "ALTER SYSTEM RESET max_slot_wal_keep_size;\nSELECT pg_reload_conf();\n"));
+                    .forEach(node ->
+                            lab.node(node)
+                                    .asSuperuser(
+                                            "ALTER SYSTEM RESET max_slot_wal_keep_size;\nSELECT pg_reload_conf();\n"));
             SITES.cluster().cli(Site.A, "switchover");
         }
 
@@ -231,10 +229,8 @@ class SiteFaultsIT {
 
     static Stream<Arguments> interruptions() {
         return Stream.of(MovePoint.values())
-                .flatMap(
-                        point ->
-                                Stream.of(Interruption.values())
-                                        .map(what -> Arguments.of(what, point)));
+                .flatMap(point ->
+                        Stream.of(Interruption.values()).map(what -> Arguments.of(what, point)));
     }
 
     @ParameterizedTest(name = "{0} at {1}")

@@ -69,10 +69,8 @@ class SitesIT {
                 .atMost(SitesLab.TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreException(LabFailure.class)
-                .untilAsserted(
-                        () ->
-                                assertThat(SITES.cluster().cli(site, "site", "status"))
-                                        .contains(parts));
+                .untilAsserted(() ->
+                        assertThat(SITES.cluster().cli(site, "site", "status")).contains(parts));
     }
 
     @Test
@@ -125,11 +123,8 @@ class SitesIT {
                     "site b to have the clients' table",
                     () ->
                             Site.B.nodes().stream()
-                                    .allMatch(
-                                            node ->
-                                                    new NodeData(lab.node(node))
-                                                            .clientRows()
-                                                            .isPresent()));
+                                    .allMatch(node ->
+                                            new NodeData(lab.node(node)).clientRows().isPresent()));
             lab.sites().cutLink();
             atA.awaitWrites();
             assertSilenceIsNotEnough();
@@ -160,18 +155,17 @@ class SitesIT {
     }
 
     private static void assertSilenceIsNotEnough() {
-        assertThatThrownBy(
-                        () ->
-                                SITES.cluster()
-                                        .cli(
-                                                Site.B,
-                                                "site",
-                                                "take",
-                                                "--force",
-                                                "--reason",
-                                                "test",
-                                                "--confirm",
-                                                "b"))
+        assertThatThrownBy(() ->
+                        SITES.cluster()
+                                .cli(
+                                        Site.B,
+                                        "site",
+                                        "take",
+                                        "--force",
+                                        "--reason",
+                                        "test",
+                                        "--confirm",
+                                        "b"))
                 .isInstanceOfSatisfying(
                         LabFailure.class,
                         refusal -> {

@@ -49,10 +49,9 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
             running = builder.start();
             // Use PostgreSQL's default, so that only replication slots retain WAL.
             running.nodes()
-                    .forEach(
-                            node ->
-                                    node.asSuperuser(
-                                            "ALTER SYSTEM SET wal_keep_size = 0;\nSELECT pg_reload_conf();\n"));
+                    .forEach(node ->
+                            node.asSuperuser(
+                                    "ALTER SYSTEM SET wal_keep_size = 0;\nSELECT pg_reload_conf();\n"));
             cluster().adopt();
         } else {
             cluster().awaitWhole();
@@ -150,12 +149,11 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
      */
     List<String> recloned() {
         return Stream.of(Site.values())
-                .flatMap(
-                        site ->
-                                cluster()
-                                        .etcd(site)
-                                        .below(Key.rejoinsPrefix(CLUSTER), Rejoin.class)
-                                        .stream())
+                .flatMap(site ->
+                        cluster()
+                                .etcd(site)
+                                .below(Key.rejoinsPrefix(CLUSTER), Rejoin.class)
+                                .stream())
                 .filter(rejoin -> rejoin.how() == Rejoin.How.RECLONED && rejoin.at().isAfter(began))
                 .map(Rejoin::node)
                 .toList();
@@ -203,10 +201,9 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
                 .etcd(Site.of(node))
                 .below(Key.rejoinsPrefix(CLUSTER), Rejoin.class)
                 .stream()
-                .anyMatch(
-                        rejoin ->
-                                rejoin.node().equals(node)
-                                        && rejoin.kept() != null
-                                        && rejoin.at().isAfter(began));
+                .anyMatch(rejoin ->
+                        rejoin.node().equals(node)
+                                && rejoin.kept() != null
+                                && rejoin.at().isAfter(began));
     }
 }

@@ -142,16 +142,11 @@ class EtcdAccessIT {
                         null,
                         List.of(
                                 store.get(Key.fleet())
-                                        .map(
-                                                known ->
-                                                        Change.replace(
-                                                                Key.fleet(),
-                                                                known,
-                                                                FleetLedger.EMPTY))
-                                        .orElseGet(
-                                                () ->
-                                                        Change.create(
-                                                                Key.fleet(), FleetLedger.EMPTY))))
+                                        .map(known ->
+                                                Change.replace(
+                                                        Key.fleet(), known, FleetLedger.EMPTY))
+                                        .orElseGet(() ->
+                                                Change.create(Key.fleet(), FleetLedger.EMPTY))))
                 .orElseThrow();
     }
 
@@ -169,11 +164,10 @@ class EtcdAccessIT {
      */
     private static void assertRefused(TlsFiles files, String words) {
         try (Store store = connect(new EtcdAccess(files, null))) {
-            await().untilAsserted(
-                            () ->
-                                    assertThatExceptionOfType(StoreAccessDenied.class)
-                                            .isThrownBy(() -> store.get(Key.fleet()))
-                                            .withMessageStartingWith(words));
+            await().untilAsserted(() ->
+                    assertThatExceptionOfType(StoreAccessDenied.class)
+                            .isThrownBy(() -> store.get(Key.fleet()))
+                            .withMessageStartingWith(words));
         }
     }
 

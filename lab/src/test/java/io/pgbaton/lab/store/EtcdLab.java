@@ -39,11 +39,10 @@ final class EtcdLab
     public void beforeEach(ExtensionContext context) {
         EtcdStore store = connect();
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> {
-                            assertThat(store.health().quorum()).isTrue();
-                            assertThat(store.health().unreachable()).isEmpty();
-                        });
+                .untilAsserted(() -> {
+                    assertThat(store.health().quorum()).isTrue();
+                    assertThat(store.health().unreachable()).isEmpty();
+                });
     }
 
     @Override

@@ -55,10 +55,9 @@ class EtcdLeaseIT {
                     .ignoreException(StoreUnavailable.class)
                     .untilAsserted(() -> assertThat(store.get(suspicion)).isPresent());
             await().atMost(TIMEOUT)
-                    .untilAsserted(
-                            () ->
-                                    assertThat(lease.remaining())
-                                            .isGreaterThan(ttl.minus(ttl.dividedBy(4))));
+                    .untilAsserted(() ->
+                            assertThat(lease.remaining())
+                                    .isGreaterThan(ttl.minus(ttl.dividedBy(4))));
             assertThat(lost).isFalse();
         }
         await().atMost(TIMEOUT)

@@ -92,10 +92,8 @@ class EventBusIT {
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(received).containsAll(sent));
         assertThat(publisher.dropped()).isZero();
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(follower.sinceContact())
-                                        .isLessThan(Duration.ofSeconds(1)));
+                .untilAsserted(() ->
+                        assertThat(follower.sinceContact()).isLessThan(Duration.ofSeconds(1)));
     }
 
     @Test
@@ -130,11 +128,10 @@ class EventBusIT {
         // When
         try (SlowHost slow = new SlowHost(lab, BROKER)) {
             await().atMost(TIMEOUT)
-                    .until(
-                            () -> {
-                                publisher.publish(alert(1));
-                                return slow.rounds() > 30;
-                            });
+                    .until(() -> {
+                        publisher.publish(alert(1));
+                        return slow.rounds() > 30;
+                    });
         }
 
         // Then
@@ -155,11 +152,10 @@ class EventBusIT {
     /** Waits until the topics exist and the follower has read them to the end. */
     private void awaitContact() {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> {
-                            publisher.publish(alert(-1));
-                            assertThat(received).isNotEmpty();
-                        });
+                .untilAsserted(() -> {
+                    publisher.publish(alert(-1));
+                    assertThat(received).isNotEmpty();
+                });
         await().until(() -> publisher.queued() == 0);
         received.clear();
     }

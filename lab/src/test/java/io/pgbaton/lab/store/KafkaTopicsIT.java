@@ -227,11 +227,10 @@ class KafkaTopicsIT {
                                 new ByteArrayDeserializer())) {
             // When
             await().atMost(TIMEOUT)
-                    .until(
-                            () -> {
-                                publisher.publish(ALERT);
-                                return !received.isEmpty();
-                            });
+                    .until(() -> {
+                        publisher.publish(ALERT);
+                        return !received.isEmpty();
+                    });
             inGroup.subscribe(List.of(Topic.ALERTS.kafkaName()));
 
             // Then
@@ -241,14 +240,13 @@ class KafkaTopicsIT {
 
     private static void awaitRefused(Set<Topic> expected) {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(new Topics(brokers).ensure())
-                                        .isInstanceOfSatisfying(
-                                                Topics.State.Checked.class,
-                                                state ->
-                                                        assertThat(state.refused().keySet())
-                                                                .isEqualTo(expected)));
+                .untilAsserted(() ->
+                        assertThat(new Topics(brokers).ensure())
+                                .isInstanceOfSatisfying(
+                                        Topics.State.Checked.class,
+                                        state ->
+                                                assertThat(state.refused().keySet())
+                                                        .isEqualTo(expected)));
     }
 
     private static void grantAsTheManualSays() throws Exception {

@@ -27,12 +27,11 @@ record ChangedSources(List<String> paths, Subjects subjects, UsedClasses usedCla
         Set<String> changed = new HashSet<>();
         paths.forEach(path -> changed.addAll(subjects.ofFile(path)));
         Set<String> classes = usedClasses.usersOf(paths.stream().collect(toSet()));
-        return catalog.matching(
-                unit ->
-                        unit.tier() == Tier.LONG
-                                && (all
-                                        || !Collections.disjoint(unit.subjects(), changed)
-                                        || isAmong(unit, classes)));
+        return catalog.matching(unit ->
+                unit.tier() == Tier.LONG
+                        && (all
+                                || !Collections.disjoint(unit.subjects(), changed)
+                                || isAmong(unit, classes)));
     }
 
     private static boolean isAmong(Unit unit, Set<String> classes) {

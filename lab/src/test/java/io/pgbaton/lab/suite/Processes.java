@@ -23,11 +23,10 @@ final class Processes {
     void endAllOnExit() {
         Runtime.getRuntime()
                 .addShutdownHook(
-                        new Thread(
-                                () -> {
-                                    interrupted = true;
-                                    running.forEach(Processes::end);
-                                }));
+                        new Thread(() -> {
+                            interrupted = true;
+                            running.forEach(Processes::end);
+                        }));
     }
 
     /** Returns whether this JVM is exiting, so that a failed process says nothing about a test. */

@@ -116,14 +116,13 @@ class ResultsTest {
         ResultStore before = store();
 
         // When
-        assertThatThrownBy(
-                        () ->
-                                record(
-                                        UNIT,
-                                        () -> {
-                                            write("pom.xml", "new");
-                                            return Outcome.PASSED;
-                                        }))
+        assertThatThrownBy(() ->
+                        record(
+                                UNIT,
+                                () -> {
+                                    write("pom.xml", "new");
+                                    return Outcome.PASSED;
+                                }))
                 .hasMessageContaining("changed while SomeIT was running");
 
         // Then

@@ -136,15 +136,12 @@ public final class SuiteCommand implements Callable<Integer> {
             case STANDARD -> catalog.upTo(Tier.STANDARD);
             case ALL -> catalog.upTo(Tier.LONG);
             case KUBERNETES ->
-                    catalog.matching(
-                            unit ->
-                                    unit.environment().onKubernetes()
-                                            && unit.environment() != Environment.CHART_UPGRADE);
+                    catalog.matching(unit ->
+                            unit.environment().onKubernetes()
+                                    && unit.environment() != Environment.CHART_UPGRADE);
             case NATIVE ->
-                    catalog.matching(
-                            unit ->
-                                    unit.tier() == Tier.CORE
-                                            && unit.environment() == Environment.LAB);
+                    catalog.matching(unit ->
+                            unit.tier() == Tier.CORE && unit.environment() == Environment.LAB);
             case ONLY -> catalog.named(operands);
             case CHANGED -> changed(catalog);
         };
@@ -209,11 +206,10 @@ public final class SuiteCommand implements Callable<Integer> {
                         Instant.ofEpochSecond(deadlineSeconds))
                 .run(due);
         return units.stream()
-                .map(
-                        unit ->
-                                resume || recorder.hasRun(unit)
-                                        ? localHistory(unit, store)
-                                        : history(unit, List.of()))
+                .map(unit ->
+                        resume || recorder.hasRun(unit)
+                                ? localHistory(unit, store)
+                                : history(unit, List.of()))
                 .toList();
     }
 
@@ -223,11 +219,10 @@ public final class SuiteCommand implements Callable<Integer> {
                 new ArrayList<>(List.of("lab/scripts/test-install.sh", checkout.toString()));
         units.stream()
                 .filter(unit -> unit.tier() != Tier.CORE)
-                .flatMap(
-                        unit ->
-                                Stream.concat(
-                                        Stream.of(unit.environment().scriptName()),
-                                        unit.subjects().stream()))
+                .flatMap(unit ->
+                        Stream.concat(
+                                Stream.of(unit.environment().scriptName()),
+                                unit.subjects().stream()))
                 .distinct()
                 .forEach(command::add);
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {

@@ -46,13 +46,12 @@ record UsedClasses(Map<String, String> sources) {
         Deque<String> open = new ArrayDeque<>(found);
         while (!open.isEmpty()) {
             String used = open.remove();
-            sources.forEach(
-                    (user, text) -> {
-                        if (!found.contains(user) && uses(user, text, used)) {
-                            found.add(user);
-                            open.add(user);
-                        }
-                    });
+            sources.forEach((user, text) -> {
+                if (!found.contains(user) && uses(user, text, used)) {
+                    found.add(user);
+                    open.add(user);
+                }
+            });
         }
         return found;
     }

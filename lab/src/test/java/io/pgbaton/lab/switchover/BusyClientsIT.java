@@ -99,10 +99,9 @@ class BusyClientsIT {
             long since = System.nanoTime();
             List<CompletableFuture<Void>> clients =
                     Stream.of(4, 5, 7)
-                            .map(
-                                    seconds ->
-                                            CompletableFuture.runAsync(
-                                                    () -> sleepUntil(stop, seconds), threads))
+                            .map(seconds ->
+                                    CompletableFuture.runAsync(
+                                            () -> sleepUntil(stop, seconds), threads))
                             .toList();
 
             // When

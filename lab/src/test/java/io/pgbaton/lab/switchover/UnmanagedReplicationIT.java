@@ -38,7 +38,8 @@ class UnmanagedReplicationIT {
               while not exists (select from stop) loop
                 insert into feed default values; commit; perform pg_sleep(0.005);
               end loop;
-            end $$""";
+            end $$\
+            """;
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 

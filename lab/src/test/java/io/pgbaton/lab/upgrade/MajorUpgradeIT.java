@@ -489,9 +489,8 @@ class MajorUpgradeIT {
     private static boolean first(MajorUpgrade upgrade, UpgradeProgress.Step step) {
         return LAB.etcd()
                 .get(Key.upgraded(LabClusterFile.CLUSTER, upgrade.first()))
-                .filter(
-                        progress ->
-                                progress.order().equals(upgrade.id()) && progress.step() == step)
+                .filter(progress ->
+                        progress.order().equals(upgrade.id()) && progress.step() == step)
                 .isPresent();
     }
 

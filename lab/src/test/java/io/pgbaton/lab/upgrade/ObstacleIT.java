@@ -108,13 +108,12 @@ class ObstacleIT {
         assertThat(found)
                 .filteredOn(finding -> finding.obstacle() == precheck)
                 .singleElement()
-                .satisfies(
-                        finding ->
-                                assertThat(finding.names())
-                                        .hasSameSizeAs(given.names())
-                                        .zipSatisfy(
-                                                given.names(),
-                                                (name, part) -> assertThat(name).contains(part)));
+                .satisfies(finding ->
+                        assertThat(finding.names())
+                                .hasSameSizeAs(given.names())
+                                .zipSatisfy(
+                                        given.names(),
+                                        (name, part) -> assertThat(name).contains(part)));
         apply(precheck, given.mend());
         assertThat(survey().findings()).isEmpty();
     }

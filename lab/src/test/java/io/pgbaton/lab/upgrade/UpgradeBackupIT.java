@@ -39,14 +39,13 @@ class UpgradeBackupIT {
 
     @RegisterExtension
     static final AdoptedLab LAB =
-            new AdoptedLab(
-                    builder ->
-                            builder.nodes(3)
-                                    .etcd(1)
-                                    .coordinators(1)
-                                    .configurators(1)
-                                    .schedulers(1)
-                                    .with(LabPlan.Extra.PGBACKREST));
+            new AdoptedLab(builder ->
+                    builder.nodes(3)
+                            .etcd(1)
+                            .coordinators(1)
+                            .configurators(1)
+                            .schedulers(1)
+                            .with(LabPlan.Extra.PGBACKREST));
 
     @BeforeAll
     static void installTheNextVersion() {

@@ -126,25 +126,21 @@ class BoundedLoginsIT {
     private static void awaitMissedFor(String node, Duration time, Runnable eachSecond) {
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
-                .until(
-                        () -> {
-                            eachSecond.run();
-                            return observations(node).stream()
-                                    .allMatch(
-                                            seen ->
-                                                    seen.missingMillis() != null
-                                                            && seen.missingMillis()
-                                                                    >= time.toMillis());
-                        });
+                .until(() -> {
+                    eachSecond.run();
+                    return observations(node).stream()
+                            .allMatch(seen ->
+                                    seen.missingMillis() != null
+                                            && seen.missingMillis() >= time.toMillis());
+                });
     }
 
     private static void awaitOutcome(String node, ProbeOutcome outcome) {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(observations(node))
-                                        .extracting(NodeObserved::outcome)
-                                        .containsExactly(outcome, outcome, outcome));
+                .untilAsserted(() ->
+                        assertThat(observations(node))
+                                .extracting(NodeObserved::outcome)
+                                .containsExactly(outcome, outcome, outcome));
     }
 
     private String standby() {

@@ -130,13 +130,8 @@ class MissingPartsIT {
     private static void awaitStored(Lab lab, String alert) {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         await().atMost(Duration.ofSeconds(90))
-                .until(
-                        () ->
-                                etcd.get(
-                                                Key.alert(
-                                                        LabClusterFile.CLUSTER,
-                                                        alert,
-                                                        LabClusterFile.CLUSTER))
-                                        .isPresent());
+                .until(() ->
+                        etcd.get(Key.alert(LabClusterFile.CLUSTER, alert, LabClusterFile.CLUSTER))
+                                .isPresent());
     }
 }

@@ -57,22 +57,19 @@ public final class PgbatonReports implements AutoCloseable {
      */
     public void awaitVerdict(String verdict, String primary) {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(etcd.get(Key.verdict(LabClusterFile.CLUSTER)))
-                                        .hasValueSatisfying(
-                                                stands -> {
-                                                    assertThat(stands.verdict()).isEqualTo(verdict);
-                                                    assertThat(stands.primary()).isEqualTo(primary);
-                                                }));
+                .untilAsserted(() ->
+                        assertThat(etcd.get(Key.verdict(LabClusterFile.CLUSTER)))
+                                .hasValueSatisfying(stands -> {
+                                    assertThat(stands.verdict()).isEqualTo(verdict);
+                                    assertThat(stands.primary()).isEqualTo(primary);
+                                }));
         assertThat(LabAdoption.cli(lab, "status"))
                 .contains("VERDICT   " + verdict + " for " + primary)
                 .contains("docs/reference/alerts.md#" + verdict);
-        awaitTold(
-                event ->
-                        event instanceof PrimaryJudged judged
-                                && judged.verdict().equals(verdict)
-                                && judged.primary().equals(primary));
+        awaitTold(event ->
+                event instanceof PrimaryJudged judged
+                        && judged.verdict().equals(verdict)
+                        && judged.primary().equals(primary));
     }
 
     /** Waits until etcd has no verdict, which means that the primary is healthy. */
@@ -88,20 +85,17 @@ public final class PgbatonReports implements AutoCloseable {
      */
     void awaitRefusal(String veto, Map<String, String> nodes) {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(etcd.get(Key.refusal(LabClusterFile.CLUSTER)))
-                                        .hasValueSatisfying(
-                                                refusal -> {
-                                                    assertThat(refusal.veto()).isEqualTo(veto);
-                                                    assertThat(refusal.nodes()).isEqualTo(nodes);
-                                                }));
+                .untilAsserted(() ->
+                        assertThat(etcd.get(Key.refusal(LabClusterFile.CLUSTER)))
+                                .hasValueSatisfying(refusal -> {
+                                    assertThat(refusal.veto()).isEqualTo(veto);
+                                    assertThat(refusal.nodes()).isEqualTo(nodes);
+                                }));
         assertThat(LabAdoption.cli(lab, "status")).contains(veto).contains(nodes.keySet());
-        awaitTold(
-                event ->
-                        event instanceof RecoveryRefused refused
-                                && refused.veto().equals(veto)
-                                && refused.nodes().equals(nodes));
+        awaitTold(event ->
+                event instanceof RecoveryRefused refused
+                        && refused.veto().equals(veto)
+                        && refused.nodes().equals(nodes));
     }
 
     /** Discards the events received so far, so that only later ones satisfy a wait. */
@@ -116,20 +110,18 @@ public final class PgbatonReports implements AutoCloseable {
     }
 
     void awaitAlert(String alert, String node) {
-        awaitTold(
-                event ->
-                        event instanceof AlertOpened opened
-                                && opened.alert().equals(alert)
-                                && opened.subjectName().equals(node)
-                                && opened.runbook().equals("refusals.md#" + alert));
+        awaitTold(event ->
+                event instanceof AlertOpened opened
+                        && opened.alert().equals(alert)
+                        && opened.subjectName().equals(node)
+                        && opened.runbook().equals("refusals.md#" + alert));
     }
 
     void awaitResolved(String alert, String node) {
-        awaitTold(
-                event ->
-                        event instanceof AlertResolved resolved
-                                && resolved.alert().equals(alert)
-                                && resolved.subjectName().equals(node));
+        awaitTold(event ->
+                event instanceof AlertResolved resolved
+                        && resolved.alert().equals(alert)
+                        && resolved.subjectName().equals(node));
     }
 
     private void awaitTold(Predicate<Event> wanted) {

@@ -150,11 +150,10 @@ class VerdictIT {
         // Then
         reports.awaitVerdict("stuck", primary);
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(etcd.get(Key.refusal(LabClusterFile.CLUSTER)))
-                                        .map(Refusal::veto)
-                                        .hasValue("on-hold"));
+                .untilAsserted(() ->
+                        assertThat(etcd.get(Key.refusal(LabClusterFile.CLUSTER)))
+                                .map(Refusal::veto)
+                                .hasValue("on-hold"));
         assertThat(topology()).isEqualTo(before);
 
         // When
@@ -163,10 +162,9 @@ class VerdictIT {
         // Then
         awaitAnotherPrimaryThan(primary);
         assertThat(reports.events())
-                .anyMatch(
-                        event ->
-                                event instanceof RecoveryStarted started
-                                        && started.reason().startsWith("stuck: "));
+                .anyMatch(event ->
+                        event instanceof RecoveryStarted started
+                                && started.reason().startsWith("stuck: "));
 
         // When
         hung.resume();
@@ -221,15 +219,11 @@ class VerdictIT {
             // Then
             awaitAnotherPrimaryThan(old);
             await().atMost(TIMEOUT)
-                    .untilAsserted(
-                            () ->
-                                    assertThat(reports.events())
-                                            .anyMatch(
-                                                    event ->
-                                                            event instanceof RecoveryStarted started
-                                                                    && started.reason()
-                                                                            .startsWith(
-                                                                                    "no-logins: ")));
+                    .untilAsserted(() ->
+                            assertThat(reports.events())
+                                    .anyMatch(event ->
+                                            event instanceof RecoveryStarted started
+                                                    && started.reason().startsWith("no-logins: ")));
         } finally {
             lab.kill(old);
             Commands.run("sh", "-c", chmod.formatted("u+rw"));
@@ -302,18 +296,13 @@ class VerdictIT {
             reports.awaitAlert("read-only", old);
             awaitAnotherPrimaryThan(old);
             await().atMost(TIMEOUT)
-                    .untilAsserted(
-                            () ->
-                                    assertThat(etcd.get(Key.switchover(LabClusterFile.CLUSTER)))
-                                            .hasValueSatisfying(
-                                                    asked -> {
-                                                        assertThat(asked.because())
-                                                                .isEqualTo("read-only");
-                                                        assertThat(asked.state())
-                                                                .isEqualTo(
-                                                                        SwitchoverRequest.State
-                                                                                .DONE);
-                                                    }));
+                    .untilAsserted(() ->
+                            assertThat(etcd.get(Key.switchover(LabClusterFile.CLUSTER)))
+                                    .hasValueSatisfying(asked -> {
+                                        assertThat(asked.because()).isEqualTo("read-only");
+                                        assertThat(asked.state())
+                                                .isEqualTo(SwitchoverRequest.State.DONE);
+                                    }));
             reports.awaitResolved("read-only", old);
             reports.awaitHealthy();
             awaitOneWritable();
@@ -385,10 +374,9 @@ class VerdictIT {
 
     private static void awaitOneWritable() {
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () ->
-                                assertThat(new ClusterInspector(lab.nodes()).writable())
-                                        .containsExactly(lab.node(topology().primary())));
+                .untilAsserted(() ->
+                        assertThat(new ClusterInspector(lab.nodes()).writable())
+                                .containsExactly(lab.node(topology().primary())));
     }
 
     private static Topology topology() {

@@ -48,11 +48,9 @@ public record StandbyServer(String node, String host, int port, String data, Str
             NodeDialer dialer, ClusterSpec spec, Topology topology, Duration timeout) {
         return SpareStandbys.of(spec, topology, behind(dialer, spec, topology.primary(), timeout))
                 .stream()
-                .flatMap(
-                        node ->
-                                queryDirectories(
-                                        dialer, spec, spec.nodeOrThrow(node), topology, timeout)
-                                        .stream())
+                .flatMap(node ->
+                        queryDirectories(dialer, spec, spec.nodeOrThrow(node), topology, timeout)
+                                .stream())
                 .findFirst();
     }
 

@@ -99,9 +99,8 @@ final class Assessment {
                 successors.isEmpty()
                         ? claimWithoutCandidate(primary, fit)
                         : succession.writesResumeClaim(acts.answer());
-        successors.forEach(
-                successor ->
-                        StandbyFitness.recordPromotionRisks(successor, discovered, manager, notes));
+        successors.forEach(successor ->
+                StandbyFitness.recordPromotionRisks(successor, discovered, manager, notes));
         LogicalSlots.noteUnprotected(primary, notes);
         readiness.defects().forEach(notes::add);
         String first = "If %s died now, %s".formatted(primary.name(), writes.sentence());
@@ -123,15 +122,14 @@ final class Assessment {
                 .or(() -> manager.exclusionReason(standby))
                 .ifPresent(what -> blockers.put(standby.name(), what));
         found.filter(blocker -> blocker.remedy() != null)
-                .ifPresent(
-                        blocker ->
-                                notes.add(
-                                        ReadinessFinding.weak(
-                                                standby.name(),
-                                                "cannot take over immediately, because it "
-                                                        + blocker.what()
-                                                        + ": "
-                                                        + blocker.remedy())));
+                .ifPresent(blocker ->
+                        notes.add(
+                                ReadinessFinding.weak(
+                                        standby.name(),
+                                        "cannot take over immediately, because it "
+                                                + blocker.what()
+                                                + ": "
+                                                + blocker.remedy())));
         return found.isEmpty();
     }
 

@@ -62,10 +62,9 @@ public final class ClusterCheck {
         if (first.all().isEmpty()) {
             Map<String, List<String>> causes = new LinkedHashMap<>();
             first.unreached()
-                    .forEach(
-                            (address, why) ->
-                                    causes.computeIfAbsent(why, _ -> new ArrayList<>())
-                                            .add(address.node()));
+                    .forEach((address, why) ->
+                            causes.computeIfAbsent(why, _ -> new ArrayList<>())
+                                    .add(address.node()));
             return new Unseen(causes, discovery.passwordRefused());
         }
         List<ServerSnapshot> own = DiscoveredCluster.selectMajorityCluster(first);

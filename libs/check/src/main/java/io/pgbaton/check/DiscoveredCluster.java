@@ -75,10 +75,9 @@ record DiscoveredCluster(
         Map<String, List<ServerSnapshot>> systems = new LinkedHashMap<>();
         snapshots
                 .all()
-                .forEach(
-                        snapshot ->
-                                systems.computeIfAbsent(snapshot.system(), _ -> new ArrayList<>())
-                                        .add(snapshot));
+                .forEach(snapshot ->
+                        systems.computeIfAbsent(snapshot.system(), _ -> new ArrayList<>())
+                                .add(snapshot));
         return systems.values().stream().max(Comparator.comparingInt(List::size)).orElseThrow();
     }
 

@@ -100,11 +100,10 @@ final class Discovery {
                         streams.loose().stream(),
                         streams.ambiguous().values().stream().flatMap(List::stream))
                 .filter(flow -> flow.upstream().system().equals(system))
-                .forEach(
-                        flow ->
-                                leads.addAll(
-                                        ServerSnapshots.possibleStandbyAddresses(
-                                                flow.upstream(), flow.sender())));
+                .forEach(flow ->
+                        leads.addAll(
+                                ServerSnapshots.possibleStandbyAddresses(
+                                        flow.upstream(), flow.sender())));
         return leads.stream();
     }
 

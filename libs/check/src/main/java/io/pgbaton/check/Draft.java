@@ -28,7 +28,8 @@ public record Draft(@Nullable String text, List<String> next) {
             kind: Cluster
             metadata: { name: %s }
             spec:
-            %s""";
+            %s\
+            """;
 
     private static final String MONITOR =
             "    monitor: { user: pgbaton_monitor, passwordFile: /etc/pgbaton/secrets/monitor }\n";
@@ -51,7 +52,8 @@ public record Draft(@Nullable String text, List<String> next) {
               # Check the namespace against Patroni's configuration file; it cannot be detected.
               patroni: { scope: %s, namespace: /service }
               credentials:
-            %s""";
+            %s\
+            """;
 
     /**
      * Generates a cluster file for the given servers.
@@ -102,21 +104,19 @@ public record Draft(@Nullable String text, List<String> next) {
                             .formatted(ServerVersion.OLDEST_MAJOR, oldest));
         } else if (manager.scope() == null) {
             discovered.servers().stream()
-                    .flatMap(
-                            server ->
-                                    server
-                                            .snapshot()
-                                            .fitness()
-                                            .settings()
-                                            .version()
-                                            .synchronousCommitFix()
-                                            .stream())
+                    .flatMap(server ->
+                            server
+                                    .snapshot()
+                                    .fitness()
+                                    .settings()
+                                    .version()
+                                    .synchronousCommitFix()
+                                    .stream())
                     .findFirst()
-                    .ifPresent(
-                            fix ->
-                                    next.add(
-                                            "Update first: pgbaton needs PostgreSQL %s or a later minor release."
-                                                    .formatted(fix)));
+                    .ifPresent(fix ->
+                            next.add(
+                                    "Update first: pgbaton needs PostgreSQL %s or a later minor release."
+                                            .formatted(fix)));
         }
         if (manager.scope() != null) {
             next.add("Create the monitor role, and add your pools: see docs/operate/patroni.md.");
@@ -137,11 +137,10 @@ public record Draft(@Nullable String text, List<String> next) {
             }
             discovered
                     .loose()
-                    .forEach(
-                            flow ->
-                                    next.add(
-                                            "Add the standby %s, which could not be queried."
-                                                    .formatted(flow.sender().description())));
+                    .forEach(flow ->
+                            next.add(
+                                    "Add the standby %s, which could not be queried."
+                                            .formatted(flow.sender().description())));
             if (discovered.servers().size() == 2) {
                 next.add(
                         "Add a third node: with only two, commits block while either one is down.");
@@ -166,10 +165,9 @@ public record Draft(@Nullable String text, List<String> next) {
             boolean never =
                     snapshot.delayed()
                             || manager.members().stream()
-                                    .anyMatch(
-                                            member ->
-                                                    member.name().equals(server.name())
-                                                            && !member.promotable());
+                                    .anyMatch(member ->
+                                            member.name().equals(server.name())
+                                                    && !member.promotable());
             nodes.append(
                     "    - { name: %s, host: %s, port: %d%s }\n"
                             .formatted(

@@ -79,11 +79,8 @@ interface FailoverManager {
         return String.join(
                 "; ",
                 discovered.standbys().stream()
-                        .flatMap(
-                                one ->
-                                        exclusionReason(one)
-                                                .map(why -> one.name() + ": " + why)
-                                                .stream())
+                        .flatMap(one ->
+                                exclusionReason(one).map(why -> one.name() + ": " + why).stream())
                         .toList());
     }
 }

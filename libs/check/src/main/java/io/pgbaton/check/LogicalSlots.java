@@ -60,13 +60,12 @@ record LogicalSlots(
                                                         manager),
                                         LinkedHashMap::new,
                                         Collectors.toList()));
-        byRemedy.forEach(
-                (remedy, slots) ->
-                        notes.add(
-                                ReadinessFinding.weak(
-                                        successor.name(),
-                                        "lacks the logical slot %s, whose consumer would miss changes after a failover: %s"
-                                                .formatted(Words.list(slots, "and"), remedy))));
+        byRemedy.forEach((remedy, slots) ->
+                notes.add(
+                        ReadinessFinding.weak(
+                                successor.name(),
+                                "lacks the logical slot %s, whose consumer would miss changes after a failover: %s"
+                                        .formatted(Words.list(slots, "and"), remedy))));
     }
 
     private static String remedy(

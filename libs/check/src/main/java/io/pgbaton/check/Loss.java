@@ -73,14 +73,11 @@ final class Loss {
         }
         List<Server> holders =
                 successors.stream()
-                        .filter(
-                                successor ->
-                                        acknowledging.stream()
-                                                .filter(sender -> !others.contains(sender))
-                                                .anyMatch(
-                                                        sender ->
-                                                                successor.mayStreamFrom(
-                                                                        primary, sender)))
+                        .filter(successor ->
+                                acknowledging.stream()
+                                        .filter(sender -> !others.contains(sender))
+                                        .anyMatch(
+                                                sender -> successor.mayStreamFrom(primary, sender)))
                         .toList();
         // An older commit may be only on a standby that was synchronous then.
         if (holders.stream().noneMatch(this::isCurrent)) {
@@ -141,17 +138,14 @@ final class Loss {
     private void unlogged(Databases databases) {
         databases
                 .unlogged()
-                .forEach(
-                        (database, tables) ->
-                                notes.addDataLoss(
-                                        ReadinessFinding.weak(
-                                                ReadinessFinding.CLUSTER,
-                                                "database %s has %s, whose rows are not replicated: run alter table ... set logged, or accept the data loss"
-                                                        .formatted(
-                                                                database,
-                                                                Words.count(
-                                                                        tables,
-                                                                        "unlogged table")))));
+                .forEach((database, tables) ->
+                        notes.addDataLoss(
+                                ReadinessFinding.weak(
+                                        ReadinessFinding.CLUSTER,
+                                        "database %s has %s, whose rows are not replicated: run alter table ... set logged, or accept the data loss"
+                                                .formatted(
+                                                        database,
+                                                        Words.count(tables, "unlogged table")))));
         if (!databases.unseen().isEmpty()) {
             List<String> some = databases.unseen().stream().limit(5).toList();
             int more = databases.unseen().size() - some.size();

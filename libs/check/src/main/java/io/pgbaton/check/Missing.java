@@ -55,12 +55,11 @@ final class Missing {
         }
         discovered
                 .others()
-                .forEach(
-                        other ->
-                                notes.add(
-                                        ReadinessFinding.weak(
-                                                other.address().node(),
-                                                "belongs to another cluster, and was ignored: correct the host list, or check it separately")));
+                .forEach(other ->
+                        notes.add(
+                                ReadinessFinding.weak(
+                                        other.address().node(),
+                                        "belongs to another cluster, and was ignored: correct the host list, or check it separately")));
         discovered.primaries().forEach(primary -> reportInactiveSlots(primary, discovered, notes));
     }
 
@@ -100,12 +99,9 @@ final class Missing {
         ServerSnapshot snapshot = primary.snapshot();
         List<String> slots =
                 snapshot.fitness().wal().slots().stream()
-                        .filter(
-                                slot ->
-                                        !slot.active()
-                                                && !snapshot.logicalSlots()
-                                                        .names()
-                                                        .contains(slot.name()))
+                        .filter(slot ->
+                                !slot.active()
+                                        && !snapshot.logicalSlots().names().contains(slot.name()))
                         .map(WalRetention.Slot::name)
                         .filter(slot -> !present.contains(slot) && !slot.equals(SlotNames.ARCHIVE))
                         .toList();

@@ -60,19 +60,15 @@ final class Notes {
                                 ReadinessFinding::text, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(
-                        same ->
-                                new CheckReport.Finding(
-                                        severity.apply(same.getFirst()),
-                                        same.stream()
-                                                .map(ReadinessFinding::node)
-                                                .filter(
-                                                        node ->
-                                                                !node.equals(
-                                                                        ReadinessFinding.CLUSTER))
-                                                .distinct()
-                                                .toList(),
-                                        same.getFirst().text()))
+                .map(same ->
+                        new CheckReport.Finding(
+                                severity.apply(same.getFirst()),
+                                same.stream()
+                                        .map(ReadinessFinding::node)
+                                        .filter(node -> !node.equals(ReadinessFinding.CLUSTER))
+                                        .distinct()
+                                        .toList(),
+                                same.getFirst().text()))
                 .toList();
     }
 }

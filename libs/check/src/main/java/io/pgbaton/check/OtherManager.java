@@ -91,13 +91,12 @@ record OtherManager(String name, String how, boolean leavesSettings) implements 
         return FailoverManager.super
                 .findWriteBlocker(successor, discovered)
                 .filter(_ -> leavesSettings)
-                .map(
-                        blocker ->
-                                new WriteBlocker(
-                                        false,
-                                        "unless %s changes the setting, %s"
-                                                .formatted(name, blocker.cause()),
-                                        blocker.remedy()));
+                .map(blocker ->
+                        new WriteBlocker(
+                                false,
+                                "unless %s changes the setting, %s"
+                                        .formatted(name, blocker.cause()),
+                                blocker.remedy()));
     }
 
     @Override

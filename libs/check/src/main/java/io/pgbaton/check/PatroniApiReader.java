@@ -72,10 +72,8 @@ final class PatroniApiReader {
                         : snapshots.stream()
                                 .flatMap(PatroniApiReader::hosts)
                                 .distinct()
-                                .map(
-                                        host ->
-                                                new ServerAddress(
-                                                        scheme, null, host, DEFAULT_PORT, ""))
+                                .map(host ->
+                                        new ServerAddress(scheme, null, host, DEFAULT_PORT, ""))
                                 .toList();
         try (BoundedHttp http = new BoundedHttp(access.tls().context(), TIMEOUT)) {
             return new PatroniApiReader(http, access, snapshots.getFirst()).queryCluster(apis);
@@ -145,13 +143,11 @@ final class PatroniApiReader {
                         rest,
                         rest.size() + 1,
                         member -> recordMemberState(member.api(), member.name()))
-                .forEach(
-                        (member, greeting) -> {
-                            if (greeting.problem() != null) {
-                                problems.put(
-                                        member.name(), greeting.api() + " " + greeting.problem());
-                            }
-                        });
+                .forEach((member, greeting) -> {
+                    if (greeting.problem() != null) {
+                        problems.put(member.name(), greeting.api() + " " + greeting.problem());
+                    }
+                });
         return problems;
     }
 

@@ -55,12 +55,11 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
                         snapshots,
                         snapshots.size() + 1,
                         snapshot -> queries.queryServer(snapshot.address(), question))
-                .forEach(
-                        (snapshot, answer) -> {
-                            if (answer.value() != null) {
-                                values.put(snapshot.id(), answer.value());
-                            }
-                        });
+                .forEach((snapshot, answer) -> {
+                    if (answer.value() != null) {
+                        values.put(snapshot.id(), answer.value());
+                    }
+                });
         return values;
     }
 

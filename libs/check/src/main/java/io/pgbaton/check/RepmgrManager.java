@@ -67,19 +67,16 @@ record RepmgrManager(
     public List<ClusterSpec.Node> members() {
         return registrations.stream()
                 .filter(node -> !node.witness())
-                .flatMap(
-                        node ->
-                                Stream.ofNullable(node.address())
-                                        .map(
-                                                at ->
-                                                        new ClusterSpec.Node(
-                                                                node.name(),
-                                                                at.host(),
-                                                                at.port(),
-                                                                "default",
-                                                                100,
-                                                                node.active()
-                                                                        && node.priority() > 0)))
+                .flatMap(node ->
+                        Stream.ofNullable(node.address())
+                                .map(at ->
+                                        new ClusterSpec.Node(
+                                                node.name(),
+                                                at.host(),
+                                                at.port(),
+                                                "default",
+                                                100,
+                                                node.active() && node.priority() > 0)))
                 .toList();
     }
 

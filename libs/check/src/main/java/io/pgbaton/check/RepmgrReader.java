@@ -58,21 +58,16 @@ final class RepmgrReader {
                 snapshots.stream()
                         .anyMatch(snapshot -> snapshot.marks().contains(RepmgrManager.NAME));
         return Optional.ofNullable(databases.repmgr())
-                .or(
-                        () ->
-                                snapshots.stream()
-                                        .flatMap(snapshot -> snapshot.visitors().stream())
-                                        .filter(
-                                                visitor ->
-                                                        visitor.application()
-                                                                .equals(RepmgrManager.NAME))
-                                        .map(ServerSnapshot.Visitor::database)
-                                        .findFirst())
-                .or(
-                        () ->
-                                loaded && !databases.unseen().isEmpty()
-                                        ? Optional.of("")
-                                        : Optional.empty())
+                .or(() ->
+                        snapshots.stream()
+                                .flatMap(snapshot -> snapshot.visitors().stream())
+                                .filter(visitor -> visitor.application().equals(RepmgrManager.NAME))
+                                .map(ServerSnapshot.Visitor::database)
+                                .findFirst())
+                .or(() ->
+                        loaded && !databases.unseen().isEmpty()
+                                ? Optional.of("")
+                                : Optional.empty())
                 .map(database -> new RepmgrReader(queries, database));
     }
 
@@ -155,9 +150,8 @@ final class RepmgrReader {
     private Map<String, RepmgrManager.Daemon> daemons(List<ServerSnapshot> snapshots) {
         Map<String, RepmgrManager.Daemon> daemons = new HashMap<>();
         ReadOnlyQueries.mapConcurrently(snapshots, snapshots.size(), this::daemon)
-                .forEach(
-                        (snapshot, daemon) ->
-                                daemon.ifPresent(known -> daemons.put(snapshot.id(), known)));
+                .forEach((snapshot, daemon) ->
+                        daemon.ifPresent(known -> daemons.put(snapshot.id(), known)));
         return daemons;
     }
 
@@ -172,15 +166,14 @@ final class RepmgrReader {
             return Optional.of(RepmgrManager.Daemon.STOPPED);
         }
         return ask(snapshot, DAEMON)
-                .map(
-                        rows -> {
-                            if (!rows.isTrue(0, "runs")) {
-                                return RepmgrManager.Daemon.STOPPED;
-                            }
-                            return rows.isTrue(0, "paused")
-                                    ? RepmgrManager.Daemon.PAUSED
-                                    : RepmgrManager.Daemon.RUNS;
-                        });
+                .map(rows -> {
+                    if (!rows.isTrue(0, "runs")) {
+                        return RepmgrManager.Daemon.STOPPED;
+                    }
+                    return rows.isTrue(0, "paused")
+                            ? RepmgrManager.Daemon.PAUSED
+                            : RepmgrManager.Daemon.RUNS;
+                });
     }
 
     private Optional<Rows> ask(ServerSnapshot snapshot, String sql) {

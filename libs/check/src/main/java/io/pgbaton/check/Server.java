@@ -24,10 +24,9 @@ record Server(
      */
     boolean mayStreamFrom(ServerSnapshot upstream, ServerSnapshot.Sender sender) {
         return possible.stream()
-                .anyMatch(
-                        flow ->
-                                flow.upstream().id().equals(upstream.id())
-                                        && flow.sender().pid() == sender.pid());
+                .anyMatch(flow ->
+                        flow.upstream().id().equals(upstream.id())
+                                && flow.sender().pid() == sender.pid());
     }
 
     /** Returns whether this server is known to be a synchronous standby of its upstream. */

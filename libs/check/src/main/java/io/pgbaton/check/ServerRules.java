@@ -132,10 +132,8 @@ final class ServerRules {
     private ClusterSpec.Node node(Server server) {
         boolean promotable =
                 manager.members().stream()
-                        .noneMatch(
-                                member ->
-                                        member.name().equals(server.name())
-                                                && !member.promotable());
+                        .noneMatch(member ->
+                                member.name().equals(server.name()) && !member.promotable());
         NodeAddress address = server.snapshot().address();
         return new ClusterSpec.Node(
                 server.name(), address.host(), address.port(), "default", 100, promotable);
@@ -217,11 +215,10 @@ final class ServerRules {
         return discovered
                 .hostsUsedByStandbys(server)
                 .findFirst()
-                .or(
-                        () ->
-                                own.isLoopbackAddress()
-                                        ? Optional.of(discovered.host(server))
-                                        : Optional.empty())
+                .or(() ->
+                        own.isLoopbackAddress()
+                                ? Optional.of(discovered.host(server))
+                                : Optional.empty())
                 .flatMap(resolver)
                 .filter(found -> !found.isLoopbackAddress())
                 .orElse(own);

@@ -56,16 +56,14 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
         open.values().removeIf(candidates -> candidates.size() < 2);
         List<Flow> loose = new ArrayList<>(all);
         loose.removeAll(of.values());
-        open.forEach(
-                (id, candidates) ->
-                        candidates.stream()
-                                .filter(loose::contains)
-                                .max(Comparator.comparingLong(flow -> flow.sender().behind()))
-                                .ifPresent(
-                                        flow -> {
-                                            of.put(id, flow);
-                                            loose.remove(flow);
-                                        }));
+        open.forEach((id, candidates) ->
+                candidates.stream()
+                        .filter(loose::contains)
+                        .max(Comparator.comparingLong(flow -> flow.sender().behind()))
+                        .ifPresent(flow -> {
+                            of.put(id, flow);
+                            loose.remove(flow);
+                        }));
         return new Streams(of, open, loose);
     }
 
@@ -94,10 +92,9 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
                 all.stream()
                         .filter(flow -> !flow.upstream().id().equals(standby.id()))
                         .filter(flow -> flow.upstream().system().equals(standby.system()))
-                        .filter(
-                                flow ->
-                                        upstream.isEmpty()
-                                                || upstream.get().id().equals(flow.upstream().id()))
+                        .filter(flow ->
+                                upstream.isEmpty()
+                                        || upstream.get().id().equals(flow.upstream().id()))
                         .filter(flow -> flow.sender().name().equals(receiver.name()))
                         .filter(flow -> flow.sender().slot().equals(receiver.slot()))
                         .filter(flow -> !snapshots.positions().lacksConfirmed(standby, flow))

@@ -23,10 +23,9 @@ final class Succession {
     Succession(DiscoveredCluster discovered, FailoverManager manager, List<Server> successors) {
         this.manager = manager;
         this.successors = successors;
-        successors.forEach(
-                successor ->
-                        manager.findWriteBlocker(successor, discovered)
-                                .ifPresent(blocker -> blockers.put(successor.name(), blocker)));
+        successors.forEach(successor ->
+                manager.findWriteBlocker(successor, discovered)
+                        .ifPresent(blocker -> blockers.put(successor.name(), blocker)));
     }
 
     /**
@@ -51,21 +50,20 @@ final class Succession {
     void note(Notes notes) {
         // An operator can choose a standby that works; a failover manager may choose any.
         boolean critical = successors().isEmpty() || manager.name() != null;
-        blockers.forEach(
-                (name, blocker) -> {
-                    String text = blocker.cause() + "; " + blocker.remedy();
-                    if (blocker.certain()) {
-                        notes.addDataLoss(
-                                new ReadinessFinding(
-                                        name,
-                                        critical
-                                                ? ReadinessFinding.Weight.UNFIT
-                                                : ReadinessFinding.Weight.WEAK,
-                                        "its promotion would not restore writes: " + text));
-                    } else {
-                        notes.unknown(name, "whether its promotion would restore writes: " + text);
-                    }
-                });
+        blockers.forEach((name, blocker) -> {
+            String text = blocker.cause() + "; " + blocker.remedy();
+            if (blocker.certain()) {
+                notes.addDataLoss(
+                        new ReadinessFinding(
+                                name,
+                                critical
+                                        ? ReadinessFinding.Weight.UNFIT
+                                        : ReadinessFinding.Weight.WEAK,
+                                "its promotion would not restore writes: " + text));
+            } else {
+                notes.unknown(name, "whether its promotion would restore writes: " + text);
+            }
+        });
     }
 
     /**

@@ -166,10 +166,8 @@ class AssessmentTest {
 
         // Then
         assertThat(scene.report().findings())
-                .anyMatch(
-                        finding ->
-                                finding.text()
-                                        .endsWith("patronictl edit-config --pg wal_keep_size=1GB"));
+                .anyMatch(finding ->
+                        finding.text().endsWith("patronictl edit-config --pg wal_keep_size=1GB"));
     }
 
     @Test

@@ -158,23 +158,19 @@ final class Scene {
         NodeFitness fitness = part.fit.build();
         List<ServerSnapshot.Sender> senders =
                 parts.stream()
-                        .filter(
-                                other ->
-                                        other.number > 1
-                                                && other.streams
-                                                && other.from == part.number)
-                        .map(
-                                other ->
-                                        new ServerSnapshot.Sender(
-                                                other.number,
-                                                other.application,
-                                                other.source,
-                                                "repl",
-                                                "",
-                                                other.replays,
-                                                other.acknowledges,
-                                                other.behind,
-                                                END - other.behind))
+                        .filter(other ->
+                                other.number > 1 && other.streams && other.from == part.number)
+                        .map(other ->
+                                new ServerSnapshot.Sender(
+                                        other.number,
+                                        other.application,
+                                        other.source,
+                                        "repl",
+                                        "",
+                                        other.replays,
+                                        other.acknowledges,
+                                        other.behind,
+                                        END - other.behind))
                         .toList();
         return new ServerSnapshot(
                 part.address(),

@@ -22,12 +22,14 @@ class KubernetesClientsTest {
 
     private static final String NO_PODS =
             """
-            {"kind": "PodList", "apiVersion": "v1", "metadata": {"resourceVersion": "7"}, "items": []}""";
+            {"kind": "PodList", "apiVersion": "v1", "metadata": {"resourceVersion": "7"}, "items": []}\
+            """;
 
     private static final String ADDED =
             """
             {"type": "ADDED", "object": {"kind": "Pod", "apiVersion": "v1",
-             "metadata": {"name": "pg1", "namespace": "a", "resourceVersion": "8"}}}""";
+             "metadata": {"name": "pg1", "namespace": "a", "resourceVersion": "8"}}}\
+            """;
 
     private final Vertx vertx = Vertx.vertx();
     private final AtomicInteger listings = new AtomicInteger();
@@ -63,9 +65,8 @@ class KubernetesClientsTest {
         }
         assertThat(listings).hasValue(1);
         assertThat(watches)
-                .allSatisfy(
-                        query ->
-                                assertThat(query.split("&")).containsOnlyOnce("timeoutSeconds=30"));
+                .allSatisfy(query ->
+                        assertThat(query.split("&")).containsOnlyOnce("timeoutSeconds=30"));
     }
 
     /** The test's short read timeout can end the first requests of a JVM that is short of CPU. */

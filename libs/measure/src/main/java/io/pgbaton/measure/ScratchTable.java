@@ -115,7 +115,8 @@ record ScratchTable(String name) {
                         pg_current_wal_insert_lsn()::text as lsn, \
                         current_setting('synchronous_commit') as synchronous, \
                         (select coalesce(string_agg(t.writer || ':' || t.n, ','), '') \
-                        from %1$s t where t.writer > 0) as written"""
+                        from %1$s t where t.writer > 0) as written\
+                        """
                                 .formatted(name, WAL_FILE, SYSTEM),
                         TIMEOUT);
         return new Found(

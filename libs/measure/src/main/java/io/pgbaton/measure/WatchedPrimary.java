@@ -31,12 +31,11 @@ final class WatchedPrimary {
         this.monitors = monitors;
         this.node =
                 store.get(Key.topology(cluster))
-                        .orElseThrow(
-                                () ->
-                                        new MeasurementException(
-                                                cluster
-                                                        + " has no primary recorded in etcd; see: pgbaton"
-                                                        + " status"))
+                        .orElseThrow(() ->
+                                new MeasurementException(
+                                        cluster
+                                                + " has no primary recorded in etcd; see: pgbaton"
+                                                + " status"))
                         .value()
                         .primary();
         this.addresses =

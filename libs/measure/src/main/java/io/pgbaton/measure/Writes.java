@@ -47,16 +47,14 @@ record Writes(List<List<Attempt>> byWriter) {
      */
     boolean steady(long since, int timeline, Duration span) {
         return byWriter.stream()
-                .map(
-                        tries ->
-                                tries.reversed().stream()
-                                        .takeWhile(a -> committedSince(a, since, timeline))
-                                        .toList())
-                .allMatch(
-                        run ->
-                                run.size() > 1
-                                        && run.getFirst().endedNanos() - run.getLast().endedNanos()
-                                                >= span.toNanos());
+                .map(tries ->
+                        tries.reversed().stream()
+                                .takeWhile(a -> committedSince(a, since, timeline))
+                                .toList())
+                .allMatch(run ->
+                        run.size() > 1
+                                && run.getFirst().endedNanos() - run.getLast().endedNanos()
+                                        >= span.toNanos());
     }
 
     private static boolean committedSince(Attempt attempt, long since, int timeline) {

@@ -67,11 +67,10 @@ record ControlFile(
      */
     ControlFile withConfiguredLimits(UnaryOperator<String> configured) {
         Map<String, Integer> next = new HashMap<>(limits);
-        next.replaceAll(
-                (name, last) -> {
-                    String value = configured.apply(name);
-                    return value.matches("\\d{1,9}") ? Integer.valueOf(value) : last;
-                });
+        next.replaceAll((name, last) -> {
+            String value = configured.apply(name);
+            return value.matches("\\d{1,9}") ? Integer.valueOf(value) : last;
+        });
         return new ControlFile(system, state, next, timeline, checkpointTimeline, applied);
     }
 

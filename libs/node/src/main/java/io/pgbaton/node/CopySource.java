@@ -32,16 +32,14 @@ final class CopySource {
         ServerInstance recorded = known.server(source);
         String peer = recorded == null ? "" : recorded.peer();
         return tools.select(ServerFactsQuery.SQL, node, spec)
-                .map(
-                        row ->
-                                known.rejectionReason(
-                                        source,
-                                        ServerFactsQuery.parse(
-                                                List.of(row.strip().split("\\|", -1)), peer)))
+                .map(row ->
+                        known.rejectionReason(
+                                source,
+                                ServerFactsQuery.parse(
+                                        List.of(row.strip().split("\\|", -1)), peer)))
                 .orElse(Optional.of("it does not respond"))
-                .map(
-                        why ->
-                                "the server at %s is not identified as %s: %s"
-                                        .formatted(node.endpoint(), source, why));
+                .map(why ->
+                        "the server at %s is not identified as %s: %s"
+                                .formatted(node.endpoint(), source, why));
     }
 }

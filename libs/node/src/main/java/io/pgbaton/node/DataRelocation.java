@@ -54,13 +54,12 @@ final class DataRelocation {
      */
     static void requireNoMountPointIn(Path directory) {
         mountPointIn(directory, mountPoints())
-                .ifPresent(
-                        point -> {
-                            throw new PreparationException(
-                                    point
-                                            + " is a mount point inside the data directory, so the data cannot be replaced;"
-                                            + " mount it elsewhere, replace it with a symbolic link, and run the command again");
-                        });
+                .ifPresent(point -> {
+                    throw new PreparationException(
+                            point
+                                    + " is a mount point inside the data directory, so the data cannot be replaced;"
+                                    + " mount it elsewhere, replace it with a symbolic link, and run the command again");
+                });
     }
 
     /**

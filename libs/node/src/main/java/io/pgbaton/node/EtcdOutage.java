@@ -45,18 +45,13 @@ record EtcdOutage(String node, DataDirectory directory, PostgresTools tools) {
         Optional<StartOverride> override =
                 DataFiles.readAutoConf(directory.data())
                         .getJson(StartOverride.SETTING, StartOverride.class)
-                        .filter(
-                                given ->
-                                        decision.result() == Result.UNPROVEN
-                                                && given.appliesTo(node, directory.promise(), now));
+                        .filter(given ->
+                                decision.result() == Result.UNPROVEN
+                                        && given.appliesTo(node, directory.promise(), now));
         report.accept(
-                override.map(
-                                given ->
-                                        "starts without etcd although %s, as %s has allowed: %s"
-                                                .formatted(
-                                                        decision.why(),
-                                                        given.author(),
-                                                        given.reason()))
+                override.map(given ->
+                                "starts without etcd although %s, as %s has allowed: %s"
+                                        .formatted(decision.why(), given.author(), given.reason()))
                         .orElse(
                                 "is waiting: %s; it cannot start without etcd, because %s (docs/operate/etcd.md#while-etcd-is-down)"
                                         .formatted(failure, decision.why())));
@@ -127,13 +122,9 @@ record EtcdOutage(String node, DataDirectory directory, PostgresTools tools) {
     private Map<String, ServerFacts> query(Map<String, LocalTopology.Address> nodes) {
         Map<String, ServerFacts> responses = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            nodes.forEach(
-                    (name, address) ->
-                            threads.execute(
-                                    () ->
-                                            queryFacts(address)
-                                                    .ifPresent(
-                                                            facts -> responses.put(name, facts))));
+            nodes.forEach((name, address) ->
+                    threads.execute(() ->
+                            queryFacts(address).ifPresent(facts -> responses.put(name, facts))));
         }
         return responses;
     }

@@ -64,10 +64,8 @@ final class InterruptedPromotion {
 
     private List<Path> histories() throws IOException {
         try (Stream<Path> files = Files.list(directory.data().resolve("pg_wal"))) {
-            return files.filter(
-                            file ->
-                                    String.valueOf(file.getFileName())
-                                            .matches("[0-9A-F]{8}\\.history"))
+            return files.filter(file ->
+                            String.valueOf(file.getFileName()).matches("[0-9A-F]{8}\\.history"))
                     .filter(file -> timeline(file) > fork.timeline())
                     .toList();
         }

@@ -334,12 +334,11 @@ final class PostgresTools {
      */
     ControlFile readControlFile(Path data) {
         return tryReadControlFile(data)
-                .orElseThrow(
-                        () ->
-                                new PreparationException(
-                                        "the control file of "
-                                                + data
-                                                + " cannot be read; inspect it with pg_controldata"));
+                .orElseThrow(() ->
+                        new PreparationException(
+                                "the control file of "
+                                        + data
+                                        + " cannot be read; inspect it with pg_controldata"));
     }
 
     /**

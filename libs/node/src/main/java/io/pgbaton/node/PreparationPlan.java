@@ -48,10 +48,9 @@ record PreparationPlan(
         ClusterSpec declared =
                 snapshot.declaredFile()
                         .read()
-                        .orElseThrow(
-                                () ->
-                                        new PreparationException(
-                                                "no cluster file is stored for " + cluster));
+                        .orElseThrow(() ->
+                                new PreparationException(
+                                        "no cluster file is stored for " + cluster));
         KnownServers servers = snapshot.servers(declared);
         ClusterSpec spec = snapshot.effectiveSpec(declared);
         RunByPatroni.refuseIfPatroni(

@@ -81,10 +81,8 @@ record RestorationReport(
         try {
             return store.get(Key.restoration(cluster))
                     .map(Versioned::value)
-                    .filter(
-                            now ->
-                                    now.id().equals(restoration.id())
-                                            && now.state() == restoration.state())
+                    .filter(now ->
+                            now.id().equals(restoration.id()) && now.state() == restoration.state())
                     .isEmpty();
         } catch (StoreUnavailable e) {
             return false;

@@ -159,12 +159,11 @@ final class RestoreStep {
         if (Files.exists(directory.paths().staging())) {
             directory
                     .lock()
-                    .ifPresent(
-                            lock -> {
-                                try (lock) {
-                                    directory.replacement().clearStagingDirectory();
-                                }
-                            });
+                    .ifPresent(lock -> {
+                        try (lock) {
+                            directory.replacement().clearStagingDirectory();
+                        }
+                    });
         }
     }
 
@@ -198,9 +197,8 @@ final class RestoreStep {
                         () ->
                                 store.get(Key.roleSecrets(cluster))
                                         .map(Versioned::value)
-                                        .filter(
-                                                secrets ->
-                                                        secrets.order().equals(restoration.id())),
+                                        .filter(secrets ->
+                                                secrets.order().equals(restoration.id())),
                         Optional::isPresent)
                 .<Map<String, String>>map(RoleSecrets::byRole)
                 .orElse(Map.of());

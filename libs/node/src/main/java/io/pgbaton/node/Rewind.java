@@ -45,7 +45,8 @@ record Rewind(Path data, PostgresTools tools) {
             select encode(pg_read_binary_file('pg_wal/%f', chunk, 3145728, false), 'base64') \
             from generate_series(0, (pg_stat_file('pg_wal/%f', false)).size - 1, 3145728) chunk \
             order by chunk" || echo '!'; } | base64 -d >"$part" 2>/dev/null \
-            && sync "$part" && mv "$part" "$PGBATON_WAL/%f" || { rm -f "$part"; exit 1; }""";
+            && sync "$part" && mv "$part" "$PGBATON_WAL/%f" || { rm -f "$part"; exit 1; }\
+            """;
 
     /**
      * Completes crash recovery in single-user mode, if the server was not shut down cleanly.

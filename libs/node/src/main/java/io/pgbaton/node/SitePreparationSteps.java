@@ -90,11 +90,8 @@ final class SitePreparationSteps {
                             new WalDirectory(dir.resolve("pg_wal")).timeline().orElse(0),
                             directory.isStandby()
                                     && tools.tryReadControlFile(dir)
-                                            .filter(
-                                                    file ->
-                                                            file.state()
-                                                                    .equals(
-                                                                            "shut down in recovery"))
+                                            .filter(file ->
+                                                    file.state().equals("shut down in recovery"))
                                             .isPresent());
         }
         return data;
@@ -105,17 +102,14 @@ final class SitePreparationSteps {
         Map<String, SitePreparation.NodeReport> reports = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (ClusterSpec.Node other : nodes) {
-                threads.execute(
-                        () ->
-                                tools.select(START_AND_PROMISE_QUERY, other, spec)
-                                        .map(row -> row.strip().split("\\|", -1))
-                                        .ifPresent(
-                                                row ->
-                                                        reports.put(
-                                                                other.name(),
-                                                                new SitePreparation.NodeReport(
-                                                                        row[0],
-                                                                        Promise.parse(row[1])))));
+                threads.execute(() ->
+                        tools.select(START_AND_PROMISE_QUERY, other, spec)
+                                .map(row -> row.strip().split("\\|", -1))
+                                .ifPresent(row ->
+                                        reports.put(
+                                                other.name(),
+                                                new SitePreparation.NodeReport(
+                                                        row[0], Promise.parse(row[1])))));
             }
         }
         return reports;

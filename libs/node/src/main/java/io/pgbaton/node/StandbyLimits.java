@@ -29,12 +29,9 @@ final class StandbyLimits {
         if (own == null && Files.exists(data.resolve("global/pg_control"))) {
             own =
                     tools.tryReadControlFile(data)
-                            .map(
-                                    file ->
-                                            file.withConfiguredLimits(
-                                                    name ->
-                                                            SeparateConfiguration.setting(
-                                                                    name, data, tools)))
+                            .map(file ->
+                                    file.withConfiguredLimits(name ->
+                                            SeparateConfiguration.setting(name, data, tools)))
                             .orElse(null);
         }
     }
@@ -46,11 +43,10 @@ final class StandbyLimits {
             return List.of();
         }
         List<AutoConf.Setting> raised = before.settingsToRaise(tools.readControlFile(work));
-        raised.forEach(
-                limit ->
-                        report.accept(
-                                "now has %s = %s, to match its primary"
-                                        .formatted(limit.name(), limit.value())));
+        raised.forEach(limit ->
+                report.accept(
+                        "now has %s = %s, to match its primary"
+                                .formatted(limit.name(), limit.value())));
         return raised;
     }
 }

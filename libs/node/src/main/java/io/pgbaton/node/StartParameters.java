@@ -71,18 +71,16 @@ final class StartParameters {
             }
             configured(name)
                     .filter(now -> now < Integer.parseInt(value))
-                    .ifPresent(
-                            now -> {
-                                String fallback =
-                                        entry == null || entry.fallback() == null
-                                                ? now.toString()
-                                                : entry.fallback();
-                                record =
-                                        record.with(
-                                                name,
-                                                new ManagedParameters.Entry(value, fallback, null));
-                                set(name, value, "as spec.parameters declares");
-                            });
+                    .ifPresent(now -> {
+                        String fallback =
+                                entry == null || entry.fallback() == null
+                                        ? now.toString()
+                                        : entry.fallback();
+                        record =
+                                record.with(
+                                        name, new ManagedParameters.Entry(value, fallback, null));
+                        set(name, value, "as spec.parameters declares");
+                    });
         }
     }
 
@@ -93,15 +91,14 @@ final class StartParameters {
      */
     private void keepLimitsOfPrimary() {
         recordedLimits()
-                .forEach(
-                        (name, needed) -> {
-                            if (configured(name).filter(now -> now < needed).isPresent()) {
-                                set(
-                                        name,
-                                        needed.toString(),
-                                        "because a standby needs at least its primary's value");
-                            }
-                        });
+                .forEach((name, needed) -> {
+                    if (configured(name).filter(now -> now < needed).isPresent()) {
+                        set(
+                                name,
+                                needed.toString(),
+                                "because a standby needs at least its primary's value");
+                    }
+                });
     }
 
     /**
@@ -117,15 +114,13 @@ final class StartParameters {
         }
         try {
             recordedLimits()
-                    .forEach(
-                            (name, recorded) -> {
-                                ManagedParameters.Entry entry = record.entries().get(name);
-                                if (entry != null
-                                        && !(report != null
-                                                && othersRunWith(report, node, name, entry))) {
-                                    keepPreviousValue(name, entry.fallback(), recorded);
-                                }
-                            });
+                    .forEach((name, recorded) -> {
+                        ManagedParameters.Entry entry = record.entries().get(name);
+                        if (entry != null
+                                && !(report != null && othersRunWith(report, node, name, entry))) {
+                            keepPreviousValue(name, entry.fallback(), recorded);
+                        }
+                    });
         } catch (PreparationException e) {
             log.accept("starts without a check of its limits: " + e.getMessage());
         }
@@ -154,11 +149,10 @@ final class StartParameters {
         return Objects.equals(report.declared().get(name), entry.value())
                 && report.nodes().stream()
                         .filter(other -> !other.node().equals(node))
-                        .allMatch(
-                                other ->
-                                        other.unknown() == null
-                                                && !other.pendingRestart().contains(name)
-                                                && !other.drift().containsKey(name));
+                        .allMatch(other ->
+                                other.unknown() == null
+                                        && !other.pendingRestart().contains(name)
+                                        && !other.drift().containsKey(name));
     }
 
     /**
@@ -175,12 +169,11 @@ final class StartParameters {
     private void rollBackIfStartFails() {
         Map<String, String> fallbacks = new TreeMap<>();
         record.entries()
-                .forEach(
-                        (name, entry) -> {
-                            if (entry.fallback() != null) {
-                                fallbacks.put(name, entry.fallback());
-                            }
-                        });
+                .forEach((name, entry) -> {
+                    if (entry.fallback() != null) {
+                        fallbacks.put(name, entry.fallback());
+                    }
+                });
         Optional<String> error = fallbacks.isEmpty() ? Optional.empty() : startError(Map.of());
         if (error.isEmpty()) {
             return;
@@ -197,19 +190,12 @@ final class StartParameters {
                 fallbacks.remove(name);
             }
         }
-        fallbacks.forEach(
-                (name, fallback) -> {
-                    ManagedParameters.Entry entry = record.entries().get(name);
-                    String value = entry == null ? null : entry.value();
-                    record =
-                            record.with(
-                                    name,
-                                    new ManagedParameters.Entry(value, fallback, error.get()));
-                    set(
-                            name,
-                            fallback,
-                            "because it would not start with the new value: " + error.get());
-                });
+        fallbacks.forEach((name, fallback) -> {
+            ManagedParameters.Entry entry = record.entries().get(name);
+            String value = entry == null ? null : entry.value();
+            record = record.with(name, new ManagedParameters.Entry(value, fallback, error.get()));
+            set(name, fallback, "because it would not start with the new value: " + error.get());
+        });
     }
 
     private Optional<String> startError(Map<String, String> overrides) {

@@ -57,12 +57,11 @@ public final class StartPermission {
         try (DataDirectoryLock _ =
                 directory
                         .lock()
-                        .orElseThrow(
-                                () ->
-                                        new PreparationException(
-                                                "node prepare is changing "
-                                                        + directory.data()
-                                                        + "; wait for it"))) {
+                        .orElseThrow(() ->
+                                new PreparationException(
+                                        "node prepare is changing "
+                                                + directory.data()
+                                                + "; wait for it"))) {
             directory.requireStopped();
             AutoConf conf = DataFiles.readAutoConf(directory.data());
             conf.setJson(

@@ -219,10 +219,8 @@ final class UpgradeStep {
             try {
                 return store.get(Key.majorUpgrade(cluster))
                         .map(Versioned::value)
-                        .filter(
-                                now ->
-                                        now.id().equals(upgrade.id())
-                                                && now.state() == upgrade.state())
+                        .filter(now ->
+                                now.id().equals(upgrade.id()) && now.state() == upgrade.state())
                         .isEmpty();
             } catch (StoreUnavailable e) {
                 return false;

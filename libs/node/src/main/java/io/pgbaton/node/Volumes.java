@@ -98,19 +98,17 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                 .flatMap(process -> workingDirectory(process).stream())
                 .distinct()
                 .filter(other -> !other.equals(here) && Files.exists(other.resolve("PG_VERSION")))
-                .forEach(
-                        other ->
-                                of(other).disks().stream()
-                                        .filter(own::contains)
-                                        .findFirst()
-                                        .ifPresent(
-                                                disk -> {
-                                                    throw new PreparationException(
-                                                            disk
-                                                                    + " is also used by the running server on "
-                                                                    + other
-                                                                    + "; point this data directory's symbolic links to separate directories");
-                                                }));
+                .forEach(other ->
+                        of(other).disks().stream()
+                                .filter(own::contains)
+                                .findFirst()
+                                .ifPresent(disk -> {
+                                    throw new PreparationException(
+                                            disk
+                                                    + " is also used by the running server on "
+                                                    + other
+                                                    + "; point this data directory's symbolic links to separate directories");
+                                }));
     }
 
     private List<Path> disks() {
@@ -136,18 +134,16 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
      * @throws PreparationException if it contains anything else
      */
     void requireOnlyWalFiles() {
-        wal.ifPresent(
-                directory ->
-                        contents(directory).stream()
-                                .filter(path -> !LOG.matcher(name(path)).matches())
-                                .findFirst()
-                                .ifPresent(
-                                        path -> {
-                                            throw new PreparationException(
-                                                    path
-                                                            + " is not a WAL file and blocks the base backup; move it elsewhere,"
-                                                            + " then run the command again");
-                                        }));
+        wal.ifPresent(directory ->
+                contents(directory).stream()
+                        .filter(path -> !LOG.matcher(name(path)).matches())
+                        .findFirst()
+                        .ifPresent(path -> {
+                            throw new PreparationException(
+                                    path
+                                            + " is not a WAL file and blocks the base backup; move it elsewhere,"
+                                            + " then run the command again");
+                        }));
     }
 
     /** Deletes this server's files in the tablespaces and the external WAL directory. */
@@ -158,11 +154,10 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                     .filter(path -> name(path).startsWith("PG_" + version + "_"))
                     .forEach(DataFiles::deleteRecursively);
         }
-        wal.ifPresent(
-                directory ->
-                        contents(directory).stream()
-                                .filter(path -> !name(path).equals("lost+found"))
-                                .forEach(DataFiles::deleteRecursively));
+        wal.ifPresent(directory ->
+                contents(directory).stream()
+                        .filter(path -> !name(path).equals("lost+found"))
+                        .forEach(DataFiles::deleteRecursively));
     }
 
     private static List<Path> links(Path directory) throws IOException {

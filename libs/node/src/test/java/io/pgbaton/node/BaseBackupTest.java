@@ -35,7 +35,8 @@ class BaseBackupTest {
                 """
                 echo '     7/23021 kB (0%), 0/1 tablespace (/data/base/5/1249)' >&2
                 echo ' 9899/23021 kB (43%), 0/1 Tablespace' >&2
-                while [ ! -e "$(dirname "$0")/looked" ]; do sleep 0.05; done""");
+                while [ ! -e "$(dirname "$0")/looked" ]; do sleep 0.05; done\
+                """);
 
         // When
         CompletableFuture<Boolean> copied = CompletableFuture.supplyAsync(this::copy);

@@ -101,14 +101,13 @@ class CloneCatchUpTest {
                         "--recovery_target_lsn=2/A00000",
                         "--recovery_target_lsn=2/F00000");
         assertThat(rounds())
-                .allSatisfy(
-                        options ->
-                                assertThat(options)
-                                        .contains(
-                                                "--recovery_target_action=shutdown",
-                                                "--shared_buffers=2GB",
-                                                "--max_wal_size=8GB",
-                                                "--max_connections=300"));
+                .allSatisfy(options ->
+                        assertThat(options)
+                                .contains(
+                                        "--recovery_target_action=shutdown",
+                                        "--shared_buffers=2GB",
+                                        "--max_wal_size=8GB",
+                                        "--max_connections=300"));
         assertThat(tools.progress().activity()).startsWith("replaying the WAL");
         assertCleanCopyWithSegmentsUpTo(20);
     }

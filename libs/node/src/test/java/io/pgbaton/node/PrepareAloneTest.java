@@ -41,10 +41,10 @@ class PrepareAloneTest {
                 .define(
                         "psql",
                         """
-                cd '%s' || exit
-                tail --pid=%d -f /dev/null >/dev/null 2>&1 &
-                echo $! >postmaster.pid
-                """
+                        cd '%s' || exit
+                        tail --pid=%d -f /dev/null >/dev/null 2>&1 &
+                        echo $! >postmaster.pid
+                        """
                                 .formatted(data, ProcessHandle.current().pid()));
 
         // When

@@ -171,10 +171,9 @@ class PrepareEmptyTest {
     /** Returns all files except the lock file, which is never deleted. */
     private List<Path> files() throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(
-                            file ->
-                                    !file.endsWith("data.pgbaton-lock")
-                                            && !file.endsWith("data.pgbaton-clones"))
+            return files.filter(file ->
+                            !file.endsWith("data.pgbaton-lock")
+                                    && !file.endsWith("data.pgbaton-clones"))
                     .sorted()
                     .toList();
         }

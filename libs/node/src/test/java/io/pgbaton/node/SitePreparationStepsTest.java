@@ -49,22 +49,18 @@ class SitePreparationStepsTest {
 
         // When
         PreparationPlan plan =
-                siteSteps.planAfterQueries(
-                        () -> {
-                            store.put(
-                                    Key.topology("orders"),
-                                    Files.exists(asked) ? Samples.topology() : Samples.adopted());
-                            return PreparationPlan.at(
-                                    ClusterSnapshot.read(store, "orders"),
-                                    "pg1",
-                                    (spec, _) ->
-                                            new Preparation.Node(
-                                                    "pg1",
-                                                    new Promise(Epoch.FIRST, 7),
-                                                    false,
-                                                    false),
-                                    siteSteps);
-                        });
+                siteSteps.planAfterQueries(() -> {
+                    store.put(
+                            Key.topology("orders"),
+                            Files.exists(asked) ? Samples.topology() : Samples.adopted());
+                    return PreparationPlan.at(
+                            ClusterSnapshot.read(store, "orders"),
+                            "pg1",
+                            (spec, _) ->
+                                    new Preparation.Node(
+                                            "pg1", new Promise(Epoch.FIRST, 7), false, false),
+                            siteSteps);
+                });
 
         // Then
         assertThat(plan.preparation())

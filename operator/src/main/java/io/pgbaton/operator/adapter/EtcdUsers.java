@@ -73,12 +73,11 @@ public record EtcdUsers(EtcdAccounts accounts) {
                                 writeBelow(AuditKeys.ENTRIES + cluster + "/"),
                                 new Grant(Key.alertsPrefix(cluster), true, false)),
                         EventQueue.SCHEDULER_ALERTS.stream()
-                                .map(
-                                        alert ->
-                                                new Grant(
-                                                        Key.alert(cluster, alert, cluster).path(),
-                                                        false,
-                                                        true)));
+                                .map(alert ->
+                                        new Grant(
+                                                Key.alert(cluster, alert, cluster).path(),
+                                                false,
+                                                true)));
         accounts.ensureUser(names.backupUser(), Stream.concat(reads.stream(), backups).toList());
         accounts.ensureUser(names.nodeUser(), Stream.concat(reads.stream(), nodes).toList());
         accounts.ensureUser(names.poolUser(), Stream.concat(reads.stream(), pools).toList());

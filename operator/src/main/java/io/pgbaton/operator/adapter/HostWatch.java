@@ -98,14 +98,13 @@ public final class HostWatch implements AutoCloseable {
                                 .get())
                 .map(claim -> claim.getSpec().getVolumeName())
                 .map(name -> client.persistentVolumes().withName(name).get())
-                .map(
-                        volume ->
-                                Optional.ofNullable(volume.getSpec().getNodeAffinity())
-                                        .map(VolumeNodeAffinity::getRequired)
-                                        .map(host::matches)
-                                        // A hostPath volume can be mounted everywhere, but has its
-                                        // data on one host.
-                                        .orElse(volume.getSpec().getHostPath() == null))
+                .map(volume ->
+                        Optional.ofNullable(volume.getSpec().getNodeAffinity())
+                                .map(VolumeNodeAffinity::getRequired)
+                                .map(host::matches)
+                                // A hostPath volume can be mounted everywhere, but has its
+                                // data on one host.
+                                .orElse(volume.getSpec().getHostPath() == null))
                 .orElse(false);
     }
 
@@ -117,10 +116,8 @@ public final class HostWatch implements AutoCloseable {
                 .list()
                 .getItems()
                 .stream()
-                .filter(
-                        pod ->
-                                !List.of("Succeeded", "Failed")
-                                        .contains(pod.getStatus().getPhase()));
+                .filter(pod ->
+                        !List.of("Succeeded", "Failed").contains(pod.getStatus().getPhase()));
     }
 
     @Override

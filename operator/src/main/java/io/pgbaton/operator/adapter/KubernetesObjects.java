@@ -177,12 +177,8 @@ public record KubernetesObjects(KubernetesClient client) {
             String namespace, String name, Map<String, String> labels) {
         return Optional.ofNullable(
                         client.apps().statefulSets().inNamespace(namespace).withName(name).get())
-                .filter(
-                        set ->
-                                set.getMetadata()
-                                        .getLabels()
-                                        .entrySet()
-                                        .containsAll(labels.entrySet()));
+                .filter(set ->
+                        set.getMetadata().getLabels().entrySet().containsAll(labels.entrySet()));
     }
 
     public List<Pod> pods(String namespace, Map<String, String> labels) {

@@ -33,11 +33,9 @@ record CertificateUsers(KubernetesObjects objects, Installation installation)
                 .list()
                 .getItems()
                 .stream()
-                .filter(
-                        resource ->
-                                !resource.isMarkedForDeletion()
-                                        && installation.manages(
-                                                resource.getMetadata().getNamespace()))
+                .filter(resource ->
+                        !resource.isMarkedForDeletion()
+                                && installation.manages(resource.getMetadata().getNamespace()))
                 .flatMap(resource -> behind(resource, authority))
                 .toList();
     }

@@ -35,11 +35,10 @@ public record ControlPlaneCertificates(KubernetesObjects objects, Installation i
                         subject(EtcdUsers.SERVICES, services),
                         KAFKA,
                         subject(KAFKA, Stream.of("kafka", "kafka-broker")))
-                .forEach(
-                        (name, subject) ->
-                                objects.updateSecret(
-                                        installation.metadata(name),
-                                        files -> authority.issue(subject, files, now)));
+                .forEach((name, subject) ->
+                        objects.updateSecret(
+                                installation.metadata(name),
+                                files -> authority.issue(subject, files, now)));
     }
 
     /**
@@ -57,11 +56,10 @@ public record ControlPlaneCertificates(KubernetesObjects objects, Installation i
     /** Returns the CA file of each Secret that exists. */
     List<String> trusted() {
         return Stream.of(ETCD, SERVICES, KAFKA)
-                .flatMap(
-                        name ->
-                                Stream.ofNullable(
-                                        objects.secretValues(installation.metadata(name))
-                                                .get(Authority.CA)))
+                .flatMap(name ->
+                        Stream.ofNullable(
+                                objects.secretValues(installation.metadata(name))
+                                        .get(Authority.CA)))
                 .toList();
     }
 
@@ -77,14 +75,10 @@ public record ControlPlaneCertificates(KubernetesObjects objects, Installation i
                 user,
                 Stream.concat(
                                 Stream.of(Subject.ETCD_CLIENT, "localhost"),
-                                services.flatMap(
-                                        service ->
-                                                Stream.of(
-                                                        service,
-                                                        service
-                                                                + "."
-                                                                + installation.namespace()
-                                                                + ".svc")))
+                                services.flatMap(service ->
+                                        Stream.of(
+                                                service,
+                                                service + "." + installation.namespace() + ".svc")))
                         .toList());
     }
 }

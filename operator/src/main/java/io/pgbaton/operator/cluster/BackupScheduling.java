@@ -89,12 +89,8 @@ record BackupScheduling(ControlPlane plane, Blueprint blueprint) {
             // record, the new scheduler takes a backup at once.
             plane.store()
                     .get(lastSuccess())
-                    .ifPresent(
-                            old ->
-                                    plane.store()
-                                            .commit(
-                                                    null,
-                                                    List.of(Change.delete(lastSuccess(), old))));
+                    .ifPresent(old ->
+                            plane.store().commit(null, List.of(Change.delete(lastSuccess(), old))));
         }
         plane.objects().apply(wanted);
     }

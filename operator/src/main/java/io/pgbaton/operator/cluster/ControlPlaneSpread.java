@@ -22,20 +22,17 @@ public final class ControlPlaneSpread {
     public ControlPlaneSpread(ControlPlane plane) {
         this.plane = plane;
         List.of(Placement.MONITOR, Placement.ETCD, Placement.COORDINATOR)
-                .forEach(
-                        component ->
-                                byComponent.put(component, new Rebalancing(plane.hosts()::fits)));
+                .forEach(component ->
+                        byComponent.put(component, new Rebalancing(plane.hosts()::fits)));
     }
 
     /** Evicts at most one pod of each component, as far as its disruption budget allows. */
     public void advance() {
         plane.hosts()
                 .placement()
-                .ifPresent(
-                        placement ->
-                                byComponent.forEach(
-                                        (component, rebalancing) ->
-                                                advance(placement, component, rebalancing)));
+                .ifPresent(placement ->
+                        byComponent.forEach((component, rebalancing) ->
+                                advance(placement, component, rebalancing)));
     }
 
     private void advance(Placement placement, String component, Rebalancing rebalancing) {

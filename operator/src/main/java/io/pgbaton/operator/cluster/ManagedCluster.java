@@ -143,11 +143,10 @@ public final class ManagedCluster {
         Optional<Finding> importing =
                 new ImportStatus(reports.get(PodReport.IMPORT))
                         .pending()
-                        .filter(
-                                _ ->
-                                        blueprint.spec().importFrom() != null
-                                                || stored.filter(MountedFiles.Stored::importing)
-                                                        .isPresent());
+                        .filter(_ ->
+                                blueprint.spec().importFrom() != null
+                                        || stored.filter(MountedFiles.Stored::importing)
+                                                .isPresent());
         // For example, no node may create a database once the cluster has been adopted.
         if (stored.filter(
                         current ->
@@ -193,16 +192,13 @@ public final class ManagedCluster {
                 NOT_DECLARED,
                 progressing,
                 topology.flatMap(known -> lostVolume(names, known, nodes))
-                        .orElseGet(
-                                () ->
-                                        results.condition(
-                                                adopted,
-                                                stored.map(MountedFiles.Stored::version)
-                                                        .orElse(null))),
-                topology.flatMap(
-                                known ->
-                                        placement.examine(
-                                                names.cluster(), known, pods, whenShort(blueprint)))
+                        .orElseGet(() ->
+                                results.condition(
+                                        adopted,
+                                        stored.map(MountedFiles.Stored::version).orElse(null))),
+                topology.flatMap(known ->
+                                placement.examine(
+                                        names.cluster(), known, pods, whenShort(blueprint)))
                         .orElse(null),
                 backups);
     }

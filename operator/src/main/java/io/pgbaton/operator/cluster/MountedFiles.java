@@ -149,16 +149,15 @@ final class MountedFiles {
                         .flatMap(key -> plane.store().get(key).stream())
                         .map(Versioned::createRevision)
                         .toList();
-        logins.forEach(
-                (role, password) ->
-                        put(
-                                Secrets.ofRole(blueprint, role),
-                                Secrets.connection(
-                                        blueprint,
-                                        role,
-                                        poolUsers.containsKey(role),
-                                        password,
-                                        authority)));
+        logins.forEach((role, password) ->
+                put(
+                        Secrets.ofRole(blueprint, role),
+                        Secrets.connection(
+                                blueprint,
+                                role,
+                                poolUsers.containsKey(role),
+                                password,
+                                authority)));
         configuration.forEach(plane.objects()::apply);
         put(blueprint.owned(names.object(Secrets.MOUNTED_PASSWORDS)), passwords);
         put(blueprint.owned(names.object(Secrets.POOL_USERS)), Secrets.poolUsers(poolUsers));

@@ -55,16 +55,12 @@ final class NodePlacement {
         return plane.hosts()
                 .placement()
                 .filter(_ -> spare)
-                .flatMap(
-                        placement ->
-                                rebalancing.next(
-                                        Names.podsOf(Names.POSTGRES, pods),
-                                        pod ->
-                                                !pod.getMetadata()
-                                                        .getName()
-                                                        .equals(topology.primary()),
-                                        placement,
-                                        plane.clock().instant()))
+                .flatMap(placement ->
+                        rebalancing.next(
+                                Names.podsOf(Names.POSTGRES, pods),
+                                pod -> !pod.getMetadata().getName().equals(topology.primary()),
+                                placement,
+                                plane.clock().instant()))
                 .map(pod -> pod.getMetadata().getName());
     }
 }

@@ -49,15 +49,14 @@ record OwnPasswords(KubernetesObjects objects, Blueprint blueprint) {
         existing.ifPresent(secret -> objects.ensureAnnotations(secret, Blueprint.NOT_PRUNED));
         return existing.map(SecretData::values)
                 .filter(passwords -> passwords.keySet().containsAll(Roles.ALL_KEYS))
-                .orElseThrow(
-                        () ->
-                                new NotAccepted(
-                                        "PasswordsMissing",
-                                        "Secret %s is missing or incomplete; restore it, or set new passwords: kubectl annotate batoncluster %s %s=yes"
-                                                .formatted(
-                                                        metadata.getName(),
-                                                        blueprint.names().name(),
-                                                        BatonCluster.NEW_PASSWORDS)));
+                .orElseThrow(() ->
+                        new NotAccepted(
+                                "PasswordsMissing",
+                                "Secret %s is missing or incomplete; restore it, or set new passwords: kubectl annotate batoncluster %s %s=yes"
+                                        .formatted(
+                                                metadata.getName(),
+                                                blueprint.names().name(),
+                                                BatonCluster.NEW_PASSWORDS)));
     }
 
     private Map<String, String> generate(ObjectMeta metadata) {
@@ -80,15 +79,13 @@ record OwnPasswords(KubernetesObjects objects, Blueprint blueprint) {
                 objects
                         .pods(names.namespace(), Map.of(Names.CLUSTER_LABEL, names.cluster()))
                         .stream()
-                        .filter(
-                                pod ->
-                                        pod.getSpec().getVolumes().stream()
-                                                .anyMatch(
-                                                        volume ->
-                                                                volume.getSecret() != null
-                                                                        && secret.equals(
-                                                                                volume.getSecret()
-                                                                                        .getSecretName())))
+                        .filter(pod ->
+                                pod.getSpec().getVolumes().stream()
+                                        .anyMatch(volume ->
+                                                volume.getSecret() != null
+                                                        && secret.equals(
+                                                                volume.getSecret()
+                                                                        .getSecretName())))
                         .map(pod -> pod.getMetadata().getName())
                         .toList();
         if (!outdated.isEmpty()) {

@@ -26,15 +26,12 @@ final class PodMetadata {
                     && !pod.getMetadata().getLabels().containsKey(Host.ZONE)) {
                 placement
                         .zone(pod)
-                        .ifPresent(
-                                zone ->
-                                        objects.patch(
-                                                pod,
-                                                Map.of(
-                                                        "metadata",
-                                                        Map.of(
-                                                                "labels",
-                                                                Map.of(Host.ZONE, zone)))));
+                        .ifPresent(zone ->
+                                objects.patch(
+                                        pod,
+                                        Map.of(
+                                                "metadata",
+                                                Map.of("labels", Map.of(Host.ZONE, zone)))));
             }
         }
     }

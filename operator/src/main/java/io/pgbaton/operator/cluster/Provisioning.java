@@ -151,16 +151,13 @@ record Provisioning(ControlPlane plane, BatonCluster resource) {
         Authority authority = plane.authority().current();
         new Certificates(blueprint.names(), blueprint.spec())
                 .bySecret()
-                .forEach(
-                        (name, subject) ->
-                                plane.objects()
-                                        .updateSecret(
-                                                blueprint.owned(name),
-                                                files ->
-                                                        authority.issue(
-                                                                subject,
-                                                                files,
-                                                                plane.clock().instant())));
+                .forEach((name, subject) ->
+                        plane.objects()
+                                .updateSecret(
+                                        blueprint.owned(name),
+                                        files ->
+                                                authority.issue(
+                                                        subject, files, plane.clock().instant())));
     }
 
     private void share(Map<String, String> passwords) {

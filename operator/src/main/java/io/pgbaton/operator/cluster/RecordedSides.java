@@ -47,24 +47,20 @@ record RecordedSides(Blueprint blueprint, @Nullable MajorUpgrade upgrade) {
         }
         Volumes volumes = Volumes.of(plane.objects(), names);
         Optional<String> known =
-                primary.or(
-                        () ->
-                                Optional.ofNullable(
-                                                snapshot.value(
-                                                        SuspendedCluster.key(names.cluster())))
-                                        .filter(_ -> volumes.exist())
-                                        .map(SuspendedCluster::topology)
-                                        .map(Topology::primary));
+                primary.or(() ->
+                        Optional.ofNullable(snapshot.value(SuspendedCluster.key(names.cluster())))
+                                .filter(_ -> volumes.exist())
+                                .map(SuspendedCluster::topology)
+                                .map(Topology::primary));
         if (known.isEmpty() && !volumes.haveData()) {
             return new RecordedSides(new Blueprint(resource, plane.installation()), null);
         }
         int original = running.or(() -> volumes.originalVersion(names)).orElse(Side.UNSTATED);
         Side active =
-                known.or(
-                                () ->
-                                        snapshot.declaredFile()
-                                                .readIfParsable()
-                                                .map(spec -> spec.nodes().getFirst().name()))
+                known.or(() ->
+                                snapshot.declaredFile()
+                                        .readIfParsable()
+                                        .map(spec -> spec.nodes().getFirst().name()))
                         .map(node -> side(names, node, original))
                         .orElseGet(() -> ofVolumes(resource, volumes, original));
         return of(plane, resource, active, upgrade);
@@ -98,11 +94,8 @@ record RecordedSides(Blueprint blueprint, @Nullable MajorUpgrade upgrade) {
         Side active = blueprint.sides().active();
         int known = Math.max(active.version(), upgrade == null ? 0 : upgrade.to());
         if (blueprint.sides().unused().stream()
-                .noneMatch(
-                        side ->
-                                !side.original()
-                                        && side.version() > known
-                                        && volumes.inUse(side))) {
+                .noneMatch(side ->
+                        !side.original() && side.version() > known && volumes.inUse(side))) {
             return this;
         }
         int original = volumes.originalVersion(active.names()).orElse(Side.UNSTATED);
@@ -115,12 +108,11 @@ record RecordedSides(Blueprint blueprint, @Nullable MajorUpgrade upgrade) {
 
     private static Side side(Names names, String node, int originalVersion) {
         return Side.ofNode(names, node, originalVersion)
-                .orElseThrow(
-                        () ->
-                                new NotAccepted(
-                                        "UnknownNode",
-                                        "etcd records the node %s, which the operator has not created; if it is from pgbaton major-upgrade start, cancel that upgrade and raise spec.postgres"
-                                                .formatted(node)));
+                .orElseThrow(() ->
+                        new NotAccepted(
+                                "UnknownNode",
+                                "etcd records the node %s, which the operator has not created; if it is from pgbaton major-upgrade start, cancel that upgrade and raise spec.postgres"
+                                        .formatted(node)));
     }
 
     /** The operator cannot know which side was active last, because it may have missed a switch. */
@@ -134,25 +126,20 @@ record RecordedSides(Blueprint blueprint, @Nullable MajorUpgrade upgrade) {
         return used.stream()
                 .filter(side -> chosen.equals(String.valueOf(side.version())))
                 .findAny()
-                .orElseThrow(
-                        () ->
-                                new NotAccepted(
-                                        "StateLost",
-                                        used.isEmpty()
-                                                ? "the cluster has only the volumes that a major upgrade has left behind; restore its other volumes, or delete these to start again"
-                                                : "etcd has lost its record during a major upgrade; to continue with the version that served clients last (%s), run: kubectl annotate --overwrite batoncluster %s %s=VERSION"
-                                                        .formatted(
-                                                                used.stream()
-                                                                        .map(
-                                                                                side ->
-                                                                                        String
-                                                                                                .valueOf(
-                                                                                                        side
-                                                                                                                .version()))
-                                                                        .collect(
-                                                                                Collectors.joining(
-                                                                                        " or ")),
-                                                                resource.getMetadata().getName(),
-                                                                BatonCluster.RECOVER)));
+                .orElseThrow(() ->
+                        new NotAccepted(
+                                "StateLost",
+                                used.isEmpty()
+                                        ? "the cluster has only the volumes that a major upgrade has left behind; restore its other volumes, or delete these to start again"
+                                        : "etcd has lost its record during a major upgrade; to continue with the version that served clients last (%s), run: kubectl annotate --overwrite batoncluster %s %s=VERSION"
+                                                .formatted(
+                                                        used.stream()
+                                                                .map(side ->
+                                                                        String.valueOf(
+                                                                                side.version()))
+                                                                .collect(
+                                                                        Collectors.joining(" or ")),
+                                                        resource.getMetadata().getName(),
+                                                        BatonCluster.RECOVER)));
     }
 }

@@ -29,11 +29,10 @@ record RolePasswords(KubernetesObjects objects, Blueprint blueprint) {
         for (Role role : DeclaredRoles.of(blueprint.spec()).logins()) {
             String previous =
                     previous(role.name())
-                            .orElseGet(
-                                    () ->
-                                            role.name().equals(Roles.APPLICATION)
-                                                    ? initial
-                                                    : SecretData.random());
+                            .orElseGet(() ->
+                                    role.name().equals(Roles.APPLICATION)
+                                            ? initial
+                                            : SecretData.random());
             String secret = role.passwordSecret();
             passwords.put(role.name(), secret == null ? previous : named(secret));
         }
@@ -43,15 +42,12 @@ record RolePasswords(KubernetesObjects objects, Blueprint blueprint) {
     /** The pools' copy keeps the password if the role's Secret is deleted. */
     private Optional<String> previous(String role) {
         return Optional.ofNullable(objects.secretValues(Secrets.ofRole(blueprint, role)).get(KEY))
-                .or(
-                        () ->
-                                Secrets.poolPassword(
-                                        objects.secretValues(
-                                                blueprint.owned(
-                                                        blueprint
-                                                                .names()
-                                                                .object(Secrets.POOL_USERS))),
-                                        role));
+                .or(() ->
+                        Secrets.poolPassword(
+                                objects.secretValues(
+                                        blueprint.owned(
+                                                blueprint.names().object(Secrets.POOL_USERS))),
+                                role));
     }
 
     private String named(String secret) {

@@ -118,14 +118,11 @@ final class RolloutSteps {
             String failure =
                     Optional.ofNullable(lastRequest)
                             .map(operations::get)
-                            .filter(
-                                    last ->
-                                            last.hasEnded()
-                                                    && last.result() != OperationResult.SUCCEEDED)
-                            .map(
-                                    last ->
-                                            " The last attempt failed, and will be repeated: "
-                                                    + last.detail())
+                            .filter(last ->
+                                    last.hasEnded() && last.result() != OperationResult.SUCCEEDED)
+                            .map(last ->
+                                    " The last attempt failed, and will be repeated: "
+                                            + last.detail())
                             .orElse("");
             return Finding.yes(UPDATING, action + "." + failure);
         } catch (RequestFailedException e) {

@@ -77,11 +77,8 @@ public record SystemSecrets(KubernetesObjects objects, Installation installation
      * namespaces.
      */
     void share(Names names, Map<String, String> passwords) {
-        update(
-                (files, role) ->
-                        files.put(
-                                names.passwordFile(role),
-                                Objects.requireNonNull(passwords.get(role))));
+        update((files, role) ->
+                files.put(names.passwordFile(role), Objects.requireNonNull(passwords.get(role))));
     }
 
     void withdraw(Names names) {
@@ -91,16 +88,15 @@ public record SystemSecrets(KubernetesObjects objects, Installation installation
     private void update(BiConsumer<Map<String, String>, String> change) {
         AtomicBoolean changed = new AtomicBoolean();
         synchronized (SHARED_LOCK) {
-            SHARED.forEach(
-                    (secret, roles) ->
-                            objects.updateSecret(
-                                    installation.metadata(secret),
-                                    before -> {
-                                        Map<String, String> after = new TreeMap<>(before);
-                                        roles.forEach(role -> change.accept(after, role));
-                                        changed.compareAndSet(false, !after.equals(before));
-                                        return after;
-                                    }));
+            SHARED.forEach((secret, roles) ->
+                    objects.updateSecret(
+                            installation.metadata(secret),
+                            before -> {
+                                Map<String, String> after = new TreeMap<>(before);
+                                roles.forEach(role -> change.accept(after, role));
+                                changed.compareAndSet(false, !after.equals(before));
+                                return after;
+                            }));
         }
         if (changed.get()) {
             refresh(
@@ -114,9 +110,8 @@ public record SystemSecrets(KubernetesObjects objects, Installation installation
      * two minutes.
      */
     private void refresh(List<Pod> pods) {
-        pods.forEach(
-                pod ->
-                        objects.annotate(
-                                pod, "pgbaton.io/passwords-changed", UUID.randomUUID().toString()));
+        pods.forEach(pod ->
+                objects.annotate(
+                        pod, "pgbaton.io/passwords-changed", UUID.randomUUID().toString()));
     }
 }

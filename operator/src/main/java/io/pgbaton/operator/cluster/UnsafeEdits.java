@@ -104,10 +104,9 @@ final class UnsafeEdits {
                         !before.parameters().containsKey(name)
                                 || nodes.stream()
                                         .filter(node -> node.node().equals(primary))
-                                        .noneMatch(
-                                                node ->
-                                                        node.pendingRestart().contains(name)
-                                                                || node.drift().containsKey(name));
+                                        .noneMatch(node ->
+                                                node.pendingRestart().contains(name)
+                                                        || node.drift().containsKey(name));
         // A server with a logical replication slot does not start with a lower wal_level.
         if (walLevel(before).equals(LOGICAL)
                 && !walLevel(next).equals(LOGICAL)
@@ -127,14 +126,10 @@ final class UnsafeEdits {
         }
         // The report does not say whether a pending limit is raised or lowered.
         List<String> pending =
-                limits(
-                        name ->
-                                limit(next, name) == limit(before, name)
-                                        && nodes.stream()
-                                                .anyMatch(
-                                                        node ->
-                                                                node.pendingRestart()
-                                                                        .contains(name)));
+                limits(name ->
+                        limit(next, name) == limit(before, name)
+                                && nodes.stream()
+                                        .anyMatch(node -> node.pendingRestart().contains(name)));
         if (!pending.isEmpty() && !(raised.isEmpty() && lowered.isEmpty())) {
             throw new NotAccepted(
                     CONFLICT,

@@ -88,11 +88,10 @@ record VersionUpgrade(ControlPlane plane, Blueprint blueprint, @Nullable MajorUp
     Map<String, String> files(Map<String, String> parameters) {
         if (open().isPresent()) {
             return open().filter(upgrade -> upgrade.state() == MajorUpgrade.State.BUILDING)
-                    .map(
-                            upgrade ->
-                                    Map.of(
-                                            "parameters-" + upgrade.to() + ".sql",
-                                            DatabaseScript.initialParameters(parameters)))
+                    .map(upgrade ->
+                            Map.of(
+                                    "parameters-" + upgrade.to() + ".sql",
+                                    DatabaseScript.initialParameters(parameters)))
                     .orElse(Map.of());
         }
         return isRequested() && hasLogicalWal()
@@ -154,10 +153,8 @@ record VersionUpgrade(ControlPlane plane, Blueprint blueprint, @Nullable MajorUp
                                             BatonCluster.UPGRADE)));
         }
         return Optional.ofNullable(topology)
-                .map(
-                        known ->
-                                obstacle(status, nodes, check)
-                                        .orElseGet(() -> start(known.primary())));
+                .map(known ->
+                        obstacle(status, nodes, check).orElseGet(() -> start(known.primary())));
     }
 
     private Optional<Finding> obstacle(

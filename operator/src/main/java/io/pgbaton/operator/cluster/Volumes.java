@@ -84,10 +84,8 @@ record Volumes(KubernetesObjects objects, List<PersistentVolumeClaim> claims) {
         Side original = new Side(names, Side.UNSTATED, true);
         return claims.stream()
                 .filter(claim -> original.has(node(claim)))
-                .flatMap(
-                        claim ->
-                                Stream.ofNullable(
-                                        claim.getMetadata().getAnnotations().get(VERSION)))
+                .flatMap(claim ->
+                        Stream.ofNullable(claim.getMetadata().getAnnotations().get(VERSION)))
                 .filter(version -> version.matches("\\d\\d"))
                 .map(Integer::valueOf)
                 .findFirst();
@@ -96,14 +94,10 @@ record Volumes(KubernetesObjects objects, List<PersistentVolumeClaim> claims) {
     /** Returns whether a side has a claim, other than those that an upgrade has left behind. */
     boolean inUse(Side side) {
         return claims.stream()
-                .anyMatch(
-                        claim ->
-                                side.has(node(claim))
-                                        && !"yes"
-                                                .equals(
-                                                        claim.getMetadata()
-                                                                .getAnnotations()
-                                                                .get(RETIRED)));
+                .anyMatch(claim ->
+                        side.has(node(claim))
+                                && !"yes"
+                                        .equals(claim.getMetadata().getAnnotations().get(RETIRED)));
     }
 
     /** Returns the names of the claims that belong to none of these sides. */

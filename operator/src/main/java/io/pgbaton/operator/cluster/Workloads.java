@@ -109,11 +109,10 @@ final class Workloads {
                         .list()
                         .getItems()
                         .stream()
-                        .filter(
-                                service ->
-                                        !wanted.contains(name(service))
-                                                && Side.ofNode(names, name(service), Side.UNSTATED)
-                                                        .isPresent())
+                        .filter(service ->
+                                !wanted.contains(name(service))
+                                        && Side.ofNode(names, name(service), Side.UNSTATED)
+                                                .isPresent())
                         .toList();
         // The Services go last, because they show which sides are left to delete.
         for (Side side : blueprint.sides().unused()) {

@@ -87,11 +87,8 @@ public record Certificates(Names names, BatonClusterSpec spec) {
                 Stream.of(
                                 Stream.of(Subject.ETCD_CLIENT, "localhost"),
                                 services.stream()
-                                        .flatMap(
-                                                suffix ->
-                                                        names
-                                                                .clientNames(names.object(suffix))
-                                                                .stream()),
+                                        .flatMap(suffix ->
+                                                names.clientNames(names.object(suffix)).stream()),
                                 pods,
                                 spec.certificateNames().stream().filter(Certificates::isExternal))
                         .flatMap(hosts -> hosts)

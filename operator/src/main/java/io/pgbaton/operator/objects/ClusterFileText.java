@@ -80,12 +80,11 @@ public final class ClusterFileText {
                         ExtensionSettings.others(wanted.parameters()),
                         "backup",
                         backup)
-                .forEach(
-                        (key, section) -> {
-                            if (!section.isEmpty()) {
-                                spec.put(key, section);
-                            }
-                        });
+                .forEach((key, section) -> {
+                    if (!section.isEmpty()) {
+                        spec.put(key, section);
+                    }
+                });
         Map<String, Object> file =
                 Map.of(
                         "apiVersion",

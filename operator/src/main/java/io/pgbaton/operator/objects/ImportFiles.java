@@ -157,14 +157,11 @@ public final class ImportFiles {
     private static String conninfo(Map<String, String> settings) {
         return new TreeMap<>(settings)
                 .entrySet().stream()
-                        .map(
-                                entry ->
-                                        entry.getKey()
-                                                + "='"
-                                                + entry.getValue()
-                                                        .replace("\\", "\\\\")
-                                                        .replace("'", "\\'")
-                                                + "'")
+                        .map(entry ->
+                                entry.getKey()
+                                        + "='"
+                                        + entry.getValue().replace("\\", "\\\\").replace("'", "\\'")
+                                        + "'")
                         .collect(Collectors.joining(" "));
     }
 }

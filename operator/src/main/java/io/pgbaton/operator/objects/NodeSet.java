@@ -116,14 +116,11 @@ public final class NodeSet {
      */
     public static Optional<String> imageIfArchiving(Pod pod, String engine) {
         return pod.getSpec().getContainers().stream()
-                .filter(
-                        container ->
-                                container.getEnv().stream()
-                                        .anyMatch(
-                                                one ->
-                                                        one.getName().equals(ARCHIVE_COMMAND)
-                                                                && String.valueOf(one.getValue())
-                                                                        .contains(engine)))
+                .filter(container ->
+                        container.getEnv().stream()
+                                .anyMatch(one ->
+                                        one.getName().equals(ARCHIVE_COMMAND)
+                                                && String.valueOf(one.getValue()).contains(engine)))
                 .map(Container::getImage)
                 .findAny();
     }
@@ -258,10 +255,9 @@ public final class NodeSet {
                         variable(
                                 ARCHIVE_COMMAND,
                                 engine(spec)
-                                        .map(
-                                                tool ->
-                                                        RepositoryFiles.archiveCommand(
-                                                                tool, side.version()))
+                                        .map(tool ->
+                                                RepositoryFiles.archiveCommand(
+                                                        tool, side.version()))
                                         .orElse("")),
                         variable(
                                 "PGBATON_EXTENSION_SETTINGS",

@@ -53,10 +53,9 @@ spool-path=/tmp/pgbackrest-spool
 """
                                 .formatted(Pods.TLS, names.backupUser())
                         + Side.VERSIONS.stream()
-                                .map(
-                                        version ->
-                                                "[%s:archive-push]\npg1-path=/var/lib/postgresql/data\n"
-                                                        .formatted(stanza(version)))
+                                .map(version ->
+                                        "[%s:archive-push]\npg1-path=/var/lib/postgresql/data\n"
+                                                .formatted(stanza(version)))
                                 .collect(Collectors.joining()),
                 String::concat);
         return files;
@@ -173,11 +172,10 @@ spool-path=/tmp/pgbackrest-spool
                 PGBACKREST,
                 pgBackRest(bucket, path)
                         + bucket.encryptionKey()
-                                .map(
-                                        key ->
-                                                "repo1-cipher-type=aes-256-cbc\nrepo1-cipher-pass="
-                                                        + key
-                                                        + "\n")
+                                .map(key ->
+                                        "repo1-cipher-type=aes-256-cbc\nrepo1-cipher-pass="
+                                                + key
+                                                + "\n")
                                 .orElse("")
                         + authority.map(file -> "repo1-storage-ca-file=" + file + "\n").orElse(""));
         for (int version : Side.VERSIONS) {

@@ -21,25 +21,23 @@ public final class SecretData {
 
     public static Secret secret(ObjectMeta metadata, Map<String, String> values) {
         Map<String, String> data = new TreeMap<>();
-        values.forEach(
-                (key, value) ->
-                        data.put(
-                                key,
-                                Base64.getEncoder()
-                                        .encodeToString(value.getBytes(StandardCharsets.UTF_8))));
+        values.forEach((key, value) ->
+                data.put(
+                        key,
+                        Base64.getEncoder()
+                                .encodeToString(value.getBytes(StandardCharsets.UTF_8))));
         return new SecretBuilder().withMetadata(metadata).withData(data).build();
     }
 
     public static Map<String, String> values(Secret secret) {
         Map<String, String> values = new TreeMap<>();
         secret.getData()
-                .forEach(
-                        (key, value) ->
-                                values.put(
-                                        key,
-                                        new String(
-                                                Base64.getDecoder().decode(value),
-                                                StandardCharsets.UTF_8)));
+                .forEach((key, value) ->
+                        values.put(
+                                key,
+                                new String(
+                                        Base64.getDecoder().decode(value),
+                                        StandardCharsets.UTF_8)));
         return values;
     }
 

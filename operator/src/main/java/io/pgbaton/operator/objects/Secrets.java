@@ -96,11 +96,9 @@ public final class Secrets {
     public static Map<String, String> poolUsers(Map<String, String> passwords) {
         StringBuilder file = new StringBuilder();
         new TreeMap<>(passwords)
-                .forEach(
-                        (role, password) ->
-                                file.append(
-                                        "\"%s\" \"%s\"\n"
-                                                .formatted(role, password.replace("\"", "\"\""))));
+                .forEach((role, password) ->
+                        file.append(
+                                "\"%s\" \"%s\"\n".formatted(role, password.replace("\"", "\"\""))));
         return Map.of(AUTH_FILE, file.toString());
     }
 
@@ -110,10 +108,8 @@ public final class Secrets {
         return values.getOrDefault(AUTH_FILE, "")
                 .lines()
                 .filter(line -> line.startsWith(start))
-                .map(
-                        line ->
-                                line.substring(start.length(), line.length() - 1)
-                                        .replace("\"\"", "\""))
+                .map(line ->
+                        line.substring(start.length(), line.length() - 1).replace("\"\"", "\""))
                 .findFirst();
     }
 }

@@ -54,39 +54,32 @@ public record Host(Node node) {
                 && !Boolean.TRUE.equals(node.getSpec().getUnschedulable())
                 && node.getSpec().getTaints().stream()
                         .filter(taint -> !taint.getEffect().equals("PreferNoSchedule"))
-                        .allMatch(
-                                taint ->
-                                        pod.getSpec().getTolerations().stream()
-                                                .anyMatch(one -> tolerates(one, taint)));
+                        .allMatch(taint ->
+                                pod.getSpec().getTolerations().stream()
+                                        .anyMatch(one -> tolerates(one, taint)));
     }
 
     /** Returns whether the host has CPU and memory for these pods' requests. */
     public boolean hasRoomFor(List<Pod> pods) {
         return Stream.of("cpu", "memory")
-                .allMatch(
-                        resource ->
-                                requested(pods, resource)
-                                                .compareTo(
-                                                        amount(
-                                                                node.getStatus()
-                                                                        .getAllocatable()
-                                                                        .get(resource)))
-                                        <= 0);
+                .allMatch(resource ->
+                        requested(pods, resource)
+                                        .compareTo(
+                                                amount(
+                                                        node.getStatus()
+                                                                .getAllocatable()
+                                                                .get(resource)))
+                                <= 0);
     }
 
     /** Returns whether the host matches a node affinity. A comparison of numbers never matches. */
     public boolean matches(NodeSelector selector) {
         return selector.getNodeSelectorTerms().stream()
-                .anyMatch(
-                        term ->
-                                term.getMatchExpressions().stream()
-                                                .allMatch(
-                                                        one ->
-                                                                holds(
-                                                                        one,
-                                                                        labels().get(one.getKey())))
-                                        && term.getMatchFields().stream()
-                                                .allMatch(one -> holds(one, name())));
+                .anyMatch(term ->
+                        term.getMatchExpressions().stream()
+                                        .allMatch(one -> holds(one, labels().get(one.getKey())))
+                                && term.getMatchFields().stream()
+                                        .allMatch(one -> holds(one, name())));
     }
 
     private Map<String, String> labels() {
@@ -113,11 +106,10 @@ public record Host(Node node) {
     /** Counts init containers too, because sidecars are among them. */
     private static BigDecimal requested(List<Pod> pods, String resource) {
         return pods.stream()
-                .flatMap(
-                        pod ->
-                                Stream.concat(
-                                        pod.getSpec().getContainers().stream(),
-                                        pod.getSpec().getInitContainers().stream()))
+                .flatMap(pod ->
+                        Stream.concat(
+                                pod.getSpec().getContainers().stream(),
+                                pod.getSpec().getInitContainers().stream()))
                 .filter(container -> container.getResources() != null)
                 .map(container -> amount(container.getResources().getRequests().get(resource)))
                 .reduce(BigDecimal.ZERO, BigDecimal::add);

@@ -23,45 +23,34 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
     /** Returns the condition FailoverPossible, if the primary's host or zone would prevent that. */
     public Optional<Finding> condition() {
         return primary()
-                .flatMap(
-                        primary -> {
-                            String host = primary.getSpec().getNodeName();
-                            return condition(Finding.SHARED_HOST, host, withoutHost(host))
-                                    .or(
-                                            () ->
-                                                    placement
-                                                            .zone(primary)
-                                                            .filter(zones(primary)::contains)
-                                                            .flatMap(
-                                                                    zone ->
-                                                                            condition(
-                                                                                    Finding
-                                                                                            .SHARED_ZONE,
-                                                                                    zone,
-                                                                                    withoutZone(
-                                                                                            zone))));
-                        });
+                .flatMap(primary -> {
+                    String host = primary.getSpec().getNodeName();
+                    return condition(Finding.SHARED_HOST, host, withoutHost(host))
+                            .or(() ->
+                                    placement
+                                            .zone(primary)
+                                            .filter(zones(primary)::contains)
+                                            .flatMap(zone ->
+                                                    condition(
+                                                            Finding.SHARED_ZONE,
+                                                            zone,
+                                                            withoutZone(zone))));
+                });
     }
 
     /** Returns the losses of the primary's host, or of a zone, that would do harm. */
     public List<FailureForecast.Loss> losses(ClusterSpec.WhenShort whenShort) {
         return primary().stream()
-                .flatMap(
-                        primary -> {
-                            String host = primary.getSpec().getNodeName();
-                            return Stream.concat(
-                                    Stream.of(
-                                                    withoutHost(host)
-                                                            .effect("the host " + host, whenShort))
-                                            .filter(FailureForecast.Loss::noSuccessor),
-                                    zones(primary).stream()
-                                            .map(
-                                                    zone ->
-                                                            withoutZone(zone)
-                                                                    .effect(
-                                                                            "the zone " + zone,
-                                                                            whenShort)));
-                        })
+                .flatMap(primary -> {
+                    String host = primary.getSpec().getNodeName();
+                    return Stream.concat(
+                            Stream.of(withoutHost(host).effect("the host " + host, whenShort))
+                                    .filter(FailureForecast.Loss::noSuccessor),
+                            zones(primary).stream()
+                                    .map(zone ->
+                                            withoutZone(zone)
+                                                    .effect("the zone " + zone, whenShort)));
+                })
                 .filter(FailureForecast.Loss::harm)
                 .toList();
     }
@@ -69,16 +58,12 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
     private Optional<Finding> condition(String reason, String name, Survivors survivors) {
         return survivors
                 .failoverObstacle()
-                .map(
-                        why ->
-                                Finding.no(
-                                        reason,
-                                        "If the %s %s fails, no standby replaces %s, because %s (docs/install/kubernetes.md#hosts-and-zones)."
-                                                .formatted(
-                                                        survivors.kind(),
-                                                        name,
-                                                        topology.primary(),
-                                                        why)));
+                .map(why ->
+                        Finding.no(
+                                reason,
+                                "If the %s %s fails, no standby replaces %s, because %s (docs/install/kubernetes.md#hosts-and-zones)."
+                                        .formatted(
+                                                survivors.kind(), name, topology.primary(), why)));
     }
 
     private Optional<Pod> primary() {

@@ -59,18 +59,17 @@ select format('grant alter system on parameter %%s to %s', name) from pg_setting
     public static String initialParameters(Map<String, String> parameters) {
         StringBuilder script =
                 new StringBuilder(WAL_LEVEL_GRANT + "set role " + Roles.CONTROL + ";\n");
-        parameters.forEach(
-                (name, value) ->
-                        script.append(
-                                Parameters.arguments(name, value).stream()
-                                        .map(text -> "'" + text.replace("'", "''") + "'")
-                                        .collect(
-                                                Collectors.joining(
-                                                        ", ",
-                                                        "alter system set \""
-                                                                + name.replace("\"", "\"\"")
-                                                                + "\" = ",
-                                                        ";\n"))));
+        parameters.forEach((name, value) ->
+                script.append(
+                        Parameters.arguments(name, value).stream()
+                                .map(text -> "'" + text.replace("'", "''") + "'")
+                                .collect(
+                                        Collectors.joining(
+                                                ", ",
+                                                "alter system set \""
+                                                        + name.replace("\"", "\"\"")
+                                                        + "\" = ",
+                                                ";\n"))));
         return script.toString();
     }
 
@@ -100,13 +99,12 @@ select format('alter role %%I nologin', rolname) from pg_roles
         roles.forEach(role -> script.append(role(role, passwords.get(role.name()), salt)));
         roles.stream()
                 .filter(role -> !role.memberOf().isEmpty())
-                .forEach(
-                        role ->
-                                script.append(
-                                        "grant %s to \"%s\";\n"
-                                                .formatted(
-                                                        quoted(role.memberOf().stream()),
-                                                        name(role.name()))));
+                .forEach(role ->
+                        script.append(
+                                "grant %s to \"%s\";\n"
+                                        .formatted(
+                                                quoted(role.memberOf().stream()),
+                                                name(role.name()))));
         script.append("commit;\n");
         databases.values().forEach(database -> script.append(database(database)));
         if (!importing) {
@@ -133,16 +131,12 @@ end $$;
      */
     public static String ownPasswords(Map<String, String> passwords, String salt) {
         return Stream.of(Roles.CONTROL, Roles.MONITOR, Roles.REPLICATION)
-                .map(
-                        role ->
-                                "alter role "
-                                        + role
-                                        + " "
-                                        + password(
-                                                role,
-                                                Objects.requireNonNull(passwords.get(role)),
-                                                salt)
-                                        + ";\n")
+                .map(role ->
+                        "alter role "
+                                + role
+                                + " "
+                                + password(role, Objects.requireNonNull(passwords.get(role)), salt)
+                                + ";\n")
                 .collect(
                         Collectors.joining(
                                 "",
@@ -195,11 +189,8 @@ select 'alter database "%1$s" owner to "%2$s"' from pg_database
 
     private static String extensions(Database database) {
         return database.extensions().stream()
-                .map(
-                        extension ->
-                                "create extension if not exists \""
-                                        + name(extension)
-                                        + "\" cascade;\n")
+                .map(extension ->
+                        "create extension if not exists \"" + name(extension) + "\" cascade;\n")
                 .collect(Collectors.joining("", "\\connect " + name(database.name()) + "\n", ""));
     }
 

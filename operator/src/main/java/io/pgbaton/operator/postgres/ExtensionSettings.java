@@ -45,11 +45,8 @@ public final class ExtensionSettings {
         return new TreeMap<>(parameters)
                 .entrySet().stream()
                         .filter(entry -> includes(entry.getKey()))
-                        .map(
-                                entry ->
-                                        line(
-                                                entry.getKey().toLowerCase(Locale.ROOT),
-                                                entry.getValue()))
+                        .map(entry ->
+                                line(entry.getKey().toLowerCase(Locale.ROOT), entry.getValue()))
                         .collect(Collectors.joining());
     }
 

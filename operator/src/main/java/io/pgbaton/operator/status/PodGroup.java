@@ -47,36 +47,32 @@ public record PodGroup(int replicas, boolean settled, List<Member> members) {
                 set.getSpec().getTemplate().getMetadata().getAnnotations().get(Pods.SPEC_HASH);
         List<Member> members =
                 pods.stream()
-                        .filter(
-                                pod ->
-                                        pod.getMetadata()
-                                                .getLabels()
-                                                .entrySet()
-                                                .containsAll(
-                                                        set.getSpec()
-                                                                .getSelector()
-                                                                .getMatchLabels()
-                                                                .entrySet()))
-                        .map(
-                                pod ->
-                                        new Member(
-                                                pod.getMetadata().getName(),
-                                                Readiness.isPodReady(pod)
-                                                        && !pod.isMarkedForDeletion(),
-                                                pod.getStatus().getPhase().equals("Pending"),
-                                                pod.isMarkedForDeletion(),
-                                                !Objects.equals(
-                                                        hash,
+                        .filter(pod ->
+                                pod.getMetadata()
+                                        .getLabels()
+                                        .entrySet()
+                                        .containsAll(
+                                                set.getSpec()
+                                                        .getSelector()
+                                                        .getMatchLabels()
+                                                        .entrySet()))
+                        .map(pod ->
+                                new Member(
+                                        pod.getMetadata().getName(),
+                                        Readiness.isPodReady(pod) && !pod.isMarkedForDeletion(),
+                                        pod.getStatus().getPhase().equals("Pending"),
+                                        pod.isMarkedForDeletion(),
+                                        !Objects.equals(
+                                                hash,
+                                                pod.getMetadata()
+                                                        .getAnnotations()
+                                                        .get(Pods.SPEC_HASH)),
+                                        settled
+                                                && !Objects.equals(
+                                                        set.getStatus().getUpdateRevision(),
                                                         pod.getMetadata()
-                                                                .getAnnotations()
-                                                                .get(Pods.SPEC_HASH)),
-                                                settled
-                                                        && !Objects.equals(
-                                                                set.getStatus().getUpdateRevision(),
-                                                                pod.getMetadata()
-                                                                        .getLabels()
-                                                                        .get(
-                                                                                "controller-revision-hash"))))
+                                                                .getLabels()
+                                                                .get("controller-revision-hash"))))
                         .sorted(Comparator.comparing(Member::name))
                         .toList();
         return new PodGroup(set.getSpec().getReplicas(), settled, members);

@@ -81,12 +81,11 @@ public record PodResults(List<Pod> pods, PodGroup nodes, Map<String, PodReport> 
                 .flatMap(pod -> initializationError(pod).stream())
                 .findFirst()
                 .map(error -> Finding.no("NotInitialized", error))
-                .or(
-                        () ->
-                                pods.stream()
-                                        .flatMap(pod -> lastError(pod, WRONG_VERSION).stream())
-                                        .findFirst()
-                                        .map(error -> Finding.no("WrongVersion", error)))
+                .or(() ->
+                        pods.stream()
+                                .flatMap(pod -> lastError(pod, WRONG_VERSION).stream())
+                                .findFirst()
+                                .map(error -> Finding.no("WrongVersion", error)))
                 .or(() -> rejectedSettings().map(error -> Finding.no("SettingsRejected", error)))
                 .orElseGet(() -> databases(version));
     }

@@ -81,10 +81,9 @@ public record Rollout(
                 pending,
                 parameters != null
                         && parameters.nodes().stream()
-                                .anyMatch(
-                                        node ->
-                                                !Collections.disjoint(
-                                                        node.pendingRestart(), Parameters.LIMITS)),
+                                .anyMatch(node ->
+                                        !Collections.disjoint(
+                                                node.pendingRestart(), Parameters.LIMITS)),
                 parameters != null
                         ? reachedAllToRestart(parameters, results.nodes())
                         : ExtensionSettings.others(blueprint.spec().parameters()).isEmpty(),
@@ -168,16 +167,15 @@ public record Rollout(
                 group.members().size() == group.replicas()
                         && group.names(pod -> !pod.ready()).size() == 1;
         return group
-                .names(
-                        pod ->
-                                group.settled()
-                                        && pod.changed()
-                                        && !pod.terminating()
-                                        && (pod.unstarted()
-                                                || (!pod.ready()
-                                                        && (onlyUnready || primary == null)
-                                                        && !pod.name().equals(primary)
-                                                        && blocker == null)))
+                .names(pod ->
+                        group.settled()
+                                && pod.changed()
+                                && !pod.terminating()
+                                && (pod.unstarted()
+                                        || (!pod.ready()
+                                                && (onlyUnready || primary == null)
+                                                && !pod.name().equals(primary)
+                                                && blocker == null)))
                 .stream()
                 .findFirst();
     }
@@ -193,11 +191,10 @@ public record Rollout(
         return nodes.names(PodGroup.Member::changed).stream()
                 .min(Comparator.comparing(current::equals))
                 .<Step>map(Step.Restart::new)
-                .or(
-                        () ->
-                                pendingParameters.isEmpty()
-                                        ? Optional.empty()
-                                        : Optional.of(new Step.Restart(null)))
+                .or(() ->
+                        pendingParameters.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(new Step.Restart(null)))
                 .or(() -> Optional.ofNullable(misplaced).map(Step.Move::new));
     }
 }

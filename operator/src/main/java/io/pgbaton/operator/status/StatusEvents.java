@@ -55,15 +55,12 @@ public final class StatusEvents {
                             "A backup ended at " + after.lastBackup() + "."));
         }
         after.conditions().stream()
-                .filter(
-                        now ->
-                                before.condition(now.type())
-                                        .filter(
-                                                old ->
-                                                        old.status().equals(now.status())
-                                                                && old.reason()
-                                                                        .equals(now.reason()))
-                                        .isEmpty())
+                .filter(now ->
+                        before.condition(now.type())
+                                .filter(old ->
+                                        old.status().equals(now.status())
+                                                && old.reason().equals(now.reason()))
+                                .isEmpty())
                 .map(StatusEvents::notice)
                 .forEach(notices::add);
         return notices;

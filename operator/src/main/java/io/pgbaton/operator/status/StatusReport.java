@@ -56,21 +56,18 @@ public record StatusReport(Observation seen) {
         findings.put(PROGRESSING, progressing());
         findings.put(RESTART_PENDING, ofCluster(this::restartPending));
         List<Condition> conditions = new ArrayList<>();
-        findings.forEach(
-                (type, found) ->
-                        conditions.add(
-                                new Condition(
-                                        type,
-                                        found.status(),
-                                        found.reason(),
-                                        found.message(),
-                                        generation,
-                                        before.flatMap(status -> status.condition(type))
-                                                .filter(old -> old.status().equals(found.status()))
-                                                .map(Condition::lastTransitionTime)
-                                                .orElse(
-                                                        now.truncatedTo(ChronoUnit.SECONDS)
-                                                                .toString()))));
+        findings.forEach((type, found) ->
+                conditions.add(
+                        new Condition(
+                                type,
+                                found.status(),
+                                found.reason(),
+                                found.message(),
+                                generation,
+                                before.flatMap(status -> status.condition(type))
+                                        .filter(old -> old.status().equals(found.status()))
+                                        .map(Condition::lastTransitionTime)
+                                        .orElse(now.truncatedTo(ChronoUnit.SECONDS).toString()))));
         return new BatonClusterStatus(
                 generation,
                 Names.of(resource).cluster(),
@@ -135,11 +132,9 @@ public record StatusReport(Observation seen) {
         }
         Set<String> reachable = Set.copyOf(seen.pools().names(PodGroup.Member::ready));
         return cluster.pools().stream()
-                        .anyMatch(
-                                pool ->
-                                        reachable.contains(pool.pool())
-                                                && pool.state().kind()
-                                                        == PoolCondition.Kind.SERVING)
+                        .anyMatch(pool ->
+                                reachable.contains(pool.pool())
+                                        && pool.state().kind() == PoolCondition.Kind.SERVING)
                 ? Finding.yes("Writable", headline)
                 : Finding.no("NoPool", "No PgBouncer is serving clients.");
     }

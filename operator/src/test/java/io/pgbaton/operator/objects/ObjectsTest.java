@@ -157,15 +157,13 @@ class ObjectsTest {
         // Then
         assertThat(List.of(nodes(blueprint), PoolSet.of(blueprint)))
                 .extracting(set -> set.getSpec().getTemplate())
-                .allSatisfy(
-                        pod -> {
-                            assertThat(pod.getMetadata().getLabels()).containsEntry("team", "a");
-                            assertThat(pod.getMetadata().getAnnotations())
-                                    .containsEntry("note", "b");
-                            assertThat(pod.getSpec().getPriorityClassName()).isEqualTo("high");
-                            assertThat(pod.getSpec().getServiceAccountName()).isEqualTo("s3");
-                            assertThat(pod.getSpec().getAffinity().getNodeAffinity()).isNotNull();
-                        });
+                .allSatisfy(pod -> {
+                    assertThat(pod.getMetadata().getLabels()).containsEntry("team", "a");
+                    assertThat(pod.getMetadata().getAnnotations()).containsEntry("note", "b");
+                    assertThat(pod.getSpec().getPriorityClassName()).isEqualTo("high");
+                    assertThat(pod.getSpec().getServiceAccountName()).isEqualTo("s3");
+                    assertThat(pod.getSpec().getAffinity().getNodeAffinity()).isNotNull();
+                });
     }
 
     @Test
@@ -252,11 +250,10 @@ class ObjectsTest {
         assertThatThrownBy(certificates::requireExternalNames)
                 .hasMessageContainingAll("spec.certificateNames", name);
         assertThat(certificates.bySecret().values())
-                .allSatisfy(
-                        subject ->
-                                assertThat(subject.hosts())
-                                        .contains("orders.db.example.com")
-                                        .doesNotContain(name));
+                .allSatisfy(subject ->
+                        assertThat(subject.hosts())
+                                .contains("orders.db.example.com")
+                                .doesNotContain(name));
     }
 
     @Test

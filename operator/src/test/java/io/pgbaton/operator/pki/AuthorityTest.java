@@ -94,13 +94,9 @@ class AuthorityTest {
     private static boolean trusts(Map<String, String> client, Map<String, String> server) {
         return Stream.of(client.getOrDefault(Authority.CA, "").split("(?=-----BEGIN)", -1))
                 .map(Pem::certificate)
-                .anyMatch(
-                        trusted ->
-                                catchThrowable(
-                                                () ->
-                                                        certificate(server)
-                                                                .verify(trusted.getPublicKey()))
-                                        == null);
+                .anyMatch(trusted ->
+                        catchThrowable(() -> certificate(server).verify(trusted.getPublicKey()))
+                                == null);
     }
 
     private static X509Certificate certificate(Map<String, String> files) {

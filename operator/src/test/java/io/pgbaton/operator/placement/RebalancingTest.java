@@ -115,12 +115,11 @@ class RebalancingTest {
         assertThat(host.hasRoomFor(List.of(pod("a", "h1"), pod("b", "h1"), pod("c", "h1"))))
                 .isFalse();
         assertThat(List.of("ssd", "hdd"))
-                .map(
-                        value ->
-                                YAML.unmarshal(
-                                        "nodeSelectorTerms: [{ matchExpressions: [{ key: disk, operator: In, values: [%s] }] }]"
-                                                .formatted(value),
-                                        NodeSelector.class))
+                .map(value ->
+                        YAML.unmarshal(
+                                "nodeSelectorTerms: [{ matchExpressions: [{ key: disk, operator: In, values: [%s] }] }]"
+                                        .formatted(value),
+                                NodeSelector.class))
                 .map(host::matches)
                 .containsExactly(true, false);
     }

@@ -56,21 +56,19 @@ databases: [{ name: a, extensions: [b"; drop] }]            | not a valid name
 
     @Test
     void shouldRefuseAPooledMemberOfASuperuser() {
-        assertThatThrownBy(
-                        () ->
-                                script(
-                                        "roles: [{ name: a, superuser: true }, { name: app, memberOf: [a] }]",
-                                        "secret"))
+        assertThatThrownBy(() ->
+                        script(
+                                "roles: [{ name: a, superuser: true }, { name: app, memberOf: [a] }]",
+                                "secret"))
                 .hasMessageContaining("could become that superuser");
     }
 
     @Test
     void shouldRefuseACycleOfMemberships() {
-        assertThatThrownBy(
-                        () ->
-                                script(
-                                        "roles: [{ name: a, memberOf: [b] }, { name: b, memberOf: [a] }]",
-                                        "secret"))
+        assertThatThrownBy(() ->
+                        script(
+                                "roles: [{ name: a, memberOf: [b] }, { name: b, memberOf: [a] }]",
+                                "secret"))
                 .hasMessageContaining("a would be a member of itself");
     }
 

@@ -54,12 +54,11 @@ class ExtensionSettingsTest {
                 "a.b: [1]"
             })
     void shouldRefuseCommandsPathsAndFurtherLines(String parameter) {
-        assertThatThrownBy(
-                        () ->
-                                ExtensionSettings.file(
-                                        Resources.orders("parameters: { " + parameter + " }")
-                                                .getSpec()
-                                                .parameters()))
+        assertThatThrownBy(() ->
+                        ExtensionSettings.file(
+                                Resources.orders("parameters: { " + parameter + " }")
+                                        .getSpec()
+                                        .parameters()))
                 .isInstanceOf(NotAccepted.class)
                 .hasMessageStartingWith("spec.parameters.");
     }

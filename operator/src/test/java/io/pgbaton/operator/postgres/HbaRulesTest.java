@@ -74,12 +74,11 @@ class HbaRulesTest {
                 "host all all all\\nreject"
             })
     void shouldRefuseARuleThatIsInvalidOrNamesAFileOrHost(String rule) {
-        assertThatThrownBy(
-                        () ->
-                                HbaRules.file(
-                                        BASE,
-                                        Resources.orders("pgHba: [\"" + rule + "\"]").getSpec(),
-                                        false))
+        assertThatThrownBy(() ->
+                        HbaRules.file(
+                                BASE,
+                                Resources.orders("pgHba: [\"" + rule + "\"]").getSpec(),
+                                false))
                 .isInstanceOf(NotAccepted.class)
                 .hasMessageStartingWith("spec.pgHba: ");
     }

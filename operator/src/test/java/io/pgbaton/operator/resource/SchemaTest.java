@@ -40,10 +40,9 @@ class SchemaTest {
                         BatonClusterSpec.PgBouncer.class,
                         "services/properties/readWrite",
                         BatonClusterSpec.Exposure.class)
-                .forEach(
-                        (field, type) ->
-                                assertThat(fields("/properties/spec/properties/" + field))
-                                        .containsExactlyInAnyOrderElementsOf(components(type)));
+                .forEach((field, type) ->
+                        assertThat(fields("/properties/spec/properties/" + field))
+                                .containsExactlyInAnyOrderElementsOf(components(type)));
         assertThat(fields("/properties/status"))
                 .containsExactlyInAnyOrderElementsOf(components(BatonClusterStatus.class));
         assertThat(fields("/properties/status/properties/conditions/items"))
@@ -82,14 +81,11 @@ class SchemaTest {
 
     private static List<String> components(Class<?> type) {
         return Arrays.stream(type.getRecordComponents())
-                .map(
-                        component ->
-                                Optional.ofNullable(
-                                                component
-                                                        .getAccessor()
-                                                        .getAnnotation(JsonProperty.class))
-                                        .map(JsonProperty::value)
-                                        .orElse(component.getName()))
+                .map(component ->
+                        Optional.ofNullable(
+                                        component.getAccessor().getAnnotation(JsonProperty.class))
+                                .map(JsonProperty::value)
+                                .orElse(component.getName()))
                 .toList();
     }
 }

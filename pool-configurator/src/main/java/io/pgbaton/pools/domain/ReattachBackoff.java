@@ -68,12 +68,11 @@ public record ReattachBackoff(Map<String, NodeBackoff> nodes) {
      */
     public ReattachBackoff afterCheck(Set<String> used, Set<String> out, Instant now) {
         Map<String, NodeBackoff> after = new HashMap<>();
-        nodes.forEach(
-                (node, trial) -> {
-                    if (used.contains(node)) {
-                        after.put(node, trial.used(now));
-                    }
-                });
+        nodes.forEach((node, trial) -> {
+            if (used.contains(node)) {
+                after.put(node, trial.used(now));
+            }
+        });
         out.forEach(node -> after.put(node, nodes.getOrDefault(node, NodeBackoff.INITIAL).out()));
         return new ReattachBackoff(after);
     }

@@ -47,15 +47,14 @@ public final class PoolFleet implements AutoCloseable {
         Map<String, PoolWorker> before = workers.getOrDefault(view.name(), Map.of());
         Map<String, PoolWorker> after = new HashMap<>();
         List<PoolWorker> ending = new ArrayList<>(before.values());
-        declared.forEach(
-                (name, identity) -> {
-                    PoolWorker worker = before.get(name);
-                    if (worker != null && worker.identity().equals(identity)) {
-                        ending.remove(worker);
-                        worker.declare(declaration(identity, view));
-                        after.put(name, worker);
-                    }
-                });
+        declared.forEach((name, identity) -> {
+            PoolWorker worker = before.get(name);
+            if (worker != null && worker.identity().equals(identity)) {
+                ending.remove(worker);
+                worker.declare(declaration(identity, view));
+                after.put(name, worker);
+            }
+        });
         ending.forEach(PoolWorker::close);
         declared.forEach(
                 (name, identity) -> after.computeIfAbsent(name, n -> started(identity, view)));

@@ -59,21 +59,18 @@ final class PoolReporter implements AutoCloseable {
     void paused(String reason, Duration took) {
         ports.meter().recordPaused(took);
         Instant at = now();
-        afterwards.execute(
-                () -> {
-                    LOG.infof(
-                            "pool paused %s reason=%s tookMillis=%s",
-                            identity, reason, millis(took));
-                    ports.events()
-                            .accept(
-                                    new PoolPaused(
-                                            identity.cluster(),
-                                            identity.pool(),
-                                            identity.spec().databases(),
-                                            reason,
-                                            millis(took),
-                                            at));
-                });
+        afterwards.execute(() -> {
+            LOG.infof("pool paused %s reason=%s tookMillis=%s", identity, reason, millis(took));
+            ports.events()
+                    .accept(
+                            new PoolPaused(
+                                    identity.cluster(),
+                                    identity.pool(),
+                                    identity.spec().databases(),
+                                    reason,
+                                    millis(took),
+                                    at));
+        });
     }
 
     /**
@@ -98,18 +95,17 @@ final class PoolReporter implements AutoCloseable {
 
     void resumed(String reason) {
         Instant at = now();
-        afterwards.execute(
-                () -> {
-                    LOG.infof("pool resumed %s reason=%s", identity, reason);
-                    ports.events()
-                            .accept(
-                                    new PoolResumed(
-                                            identity.cluster(),
-                                            identity.pool(),
-                                            identity.spec().databases(),
-                                            reason,
-                                            at));
-                });
+        afterwards.execute(() -> {
+            LOG.infof("pool resumed %s reason=%s", identity, reason);
+            ports.events()
+                    .accept(
+                            new PoolResumed(
+                                    identity.cluster(),
+                                    identity.pool(),
+                                    identity.spec().databases(),
+                                    reason,
+                                    at));
+        });
     }
 
     /**
@@ -123,22 +119,21 @@ final class PoolReporter implements AutoCloseable {
             return;
         }
         Instant at = now();
-        afterwards.execute(
-                () -> {
-                    try {
-                        boolean first = ports.applied().raise(target);
-                        recorded = target.epoch();
-                        recordedTarget = target;
-                        announce(target, took, at, first);
-                    } catch (StoreUnavailable e) {
-                        LOG.debugf(
-                                "cannot record the applied epoch in etcd %s reason=%s",
-                                identity, e.getMessage());
-                        announce(target, took, at, true);
-                    } finally {
-                        recording.set(false);
-                    }
-                });
+        afterwards.execute(() -> {
+            try {
+                boolean first = ports.applied().raise(target);
+                recorded = target.epoch();
+                recordedTarget = target;
+                announce(target, took, at, first);
+            } catch (StoreUnavailable e) {
+                LOG.debugf(
+                        "cannot record the applied epoch in etcd %s reason=%s",
+                        identity, e.getMessage());
+                announce(target, took, at, true);
+            } finally {
+                recording.set(false);
+            }
+        });
     }
 
     private void announce(Target target, Duration took, Instant at, boolean first) {
@@ -165,21 +160,20 @@ final class PoolReporter implements AutoCloseable {
     void drifted(Epoch epoch, String expected, String found) {
         ports.meter().recordDrift();
         Instant at = now();
-        afterwards.execute(
-                () -> {
-                    LOG.warnf(
-                            "pool configuration drifted %s epoch=%s expected=%s found=%s",
-                            identity, epoch, expected, found);
-                    ports.events()
-                            .accept(
-                                    new PoolDrifted(
-                                            identity.cluster(),
-                                            identity.pool(),
-                                            epoch.number(),
-                                            expected,
-                                            found,
-                                            at));
-                });
+        afterwards.execute(() -> {
+            LOG.warnf(
+                    "pool configuration drifted %s epoch=%s expected=%s found=%s",
+                    identity, epoch, expected, found);
+            ports.events()
+                    .accept(
+                            new PoolDrifted(
+                                    identity.cluster(),
+                                    identity.pool(),
+                                    epoch.number(),
+                                    expected,
+                                    found,
+                                    at));
+        });
     }
 
     /**
@@ -193,20 +187,17 @@ final class PoolReporter implements AutoCloseable {
         }
         failure = reason;
         Instant at = now();
-        afterwards.execute(
-                () -> {
-                    LOG.warnf(
-                            "pool reconciliation failed %s epoch=%s reason=%s",
-                            identity, epoch, reason);
-                    ports.events()
-                            .accept(
-                                    new PoolFailed(
-                                            identity.cluster(),
-                                            identity.pool(),
-                                            epoch.number(),
-                                            reason,
-                                            at));
-                });
+        afterwards.execute(() -> {
+            LOG.warnf("pool reconciliation failed %s epoch=%s reason=%s", identity, epoch, reason);
+            ports.events()
+                    .accept(
+                            new PoolFailed(
+                                    identity.cluster(),
+                                    identity.pool(),
+                                    epoch.number(),
+                                    reason,
+                                    at));
+        });
     }
 
     /** Clears the failure, because the last check found nothing to do. */

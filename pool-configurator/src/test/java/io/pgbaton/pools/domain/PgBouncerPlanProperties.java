@@ -119,10 +119,8 @@ class PgBouncerPlanProperties {
         Arbitrary<Boolean> bits = Arbitraries.of(true, false);
         Arbitrary<List<ServerConnection>> servers =
                 Combinators.combine(Arbitraries.of("orders", "bills", "static"), hosts, bits, bits)
-                        .as(
-                                (db, host, closing, used) ->
-                                        new ServerConnection(
-                                                db, host, 5432, closing, used ? "0x1" : ""))
+                        .as((db, host, closing, used) ->
+                                new ServerConnection(db, host, 5432, closing, used ? "0x1" : ""))
                         .list()
                         .ofMaxSize(4);
         return Combinators.combine(fragments, hosts, hosts, bits, bits, servers).as(Pool::new);
@@ -153,12 +151,10 @@ class PgBouncerPlanProperties {
 
         PgBouncerSnapshot look() {
             Map<String, DatabaseState> databases = new HashMap<>();
-            loaded.forEach(
-                    (name, host) ->
-                            databases.put(
-                                    name,
-                                    new DatabaseState(
-                                            name, host, 5432, paused.getOrDefault(name, false))));
+            loaded.forEach((name, host) ->
+                    databases.put(
+                            name,
+                            new DatabaseState(name, host, 5432, paused.getOrDefault(name, false))));
             return new PgBouncerSnapshot(fragment, databases, servers, ADDRESSES);
         }
 

@@ -151,10 +151,8 @@ final class MemoryPgBouncer {
                 reach();
                 synchronized (MemoryPgBouncer.this) {
                     Map<String, DatabaseState> found = new HashMap<>();
-                    loaded.forEach(
-                            (n, h) ->
-                                    found.put(
-                                            n, new DatabaseState(n, h, 5432, paused.contains(n))));
+                    loaded.forEach((n, h) ->
+                            found.put(n, new DatabaseState(n, h, 5432, paused.contains(n))));
                     return found;
                 }
             }

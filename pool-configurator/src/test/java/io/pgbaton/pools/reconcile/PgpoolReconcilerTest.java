@@ -48,11 +48,10 @@ class PgpoolReconcilerTest {
         soon(() -> assertThat(fixture.recorded()).isEqualTo(new Epoch(2)));
         soon(() -> assertThat(pgpool.used()).containsExactlyInAnyOrder(1, 2, 3));
         assertThat(pgpool.orders()).containsExactly("lead 2", "attach 1", "attach 3");
-        soon(
-                () ->
-                        assertThat(fixture.published(PoolApplied.class))
-                                .extracting(PoolApplied::target)
-                                .containsExactly("10.0.0.1:5432", "10.0.0.2:5432"));
+        soon(() ->
+                assertThat(fixture.published(PoolApplied.class))
+                        .extracting(PoolApplied::target)
+                        .containsExactly("10.0.0.1:5432", "10.0.0.2:5432"));
     }
 
     @Test
@@ -160,11 +159,10 @@ class PgpoolReconcilerTest {
         PoolWorker worker = serving(fixture.pgpool(pgpool, epoch -> true));
 
         // Then
-        soon(
-                () ->
-                        assertThat(fixture.published(PoolFailed.class))
-                                .extracting(PoolFailed::reason)
-                                .containsExactly("does not take the password"));
+        soon(() ->
+                assertThat(fixture.published(PoolFailed.class))
+                        .extracting(PoolFailed::reason)
+                        .containsExactly("does not take the password"));
         assertThat(worker.state()).isEqualTo(new PoolState.Serving(new Epoch(1)));
         pgpool.deaf(false);
         soon(() -> assertThat(worker.status().failure()).isNull());
@@ -184,11 +182,10 @@ class PgpoolReconcilerTest {
         // Then
         soon(() -> assertThat(fixture.recorded()).isEqualTo(new Epoch(2)));
         soon(() -> assertThat(pgpool.used()).containsExactlyInAnyOrder(1, 2, 3));
-        soon(
-                () ->
-                        assertThat(fixture.published(PoolFailed.class))
-                                .extracting(PoolFailed::reason)
-                                .containsExactly("no session"));
+        soon(() ->
+                assertThat(fixture.published(PoolFailed.class))
+                        .extracting(PoolFailed::reason)
+                        .containsExactly("no session"));
     }
 
     @Test

@@ -142,11 +142,10 @@ final class PoolFixture implements AutoCloseable {
     PoolWorker serving() {
         PoolWorker worker = worker();
         declare(Declarations.of(1, "pg1").build());
-        soon(
-                () -> {
-                    assertThat(worker.state()).isEqualTo(new PoolState.Serving(new Epoch(1)));
-                    assertThat(recorded()).isEqualTo(new Epoch(1));
-                });
+        soon(() -> {
+            assertThat(worker.state()).isEqualTo(new PoolState.Serving(new Epoch(1)));
+            assertThat(recorded()).isEqualTo(new Epoch(1));
+        });
         return worker;
     }
 

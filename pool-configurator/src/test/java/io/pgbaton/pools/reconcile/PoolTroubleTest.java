@@ -34,11 +34,10 @@ class PoolTroubleTest {
         pgbouncer.restart();
         // Then
         soon(() -> assertThat(pgbouncer.loaded()).isEqualTo(AT_1));
-        soon(
-                () ->
-                        assertThat(fixture.published(PoolDrifted.class))
-                                .singleElement()
-                                .matches(e -> e.found().contains("10.6.6.6")));
+        soon(() ->
+                assertThat(fixture.published(PoolDrifted.class))
+                        .singleElement()
+                        .matches(e -> e.found().contains("10.6.6.6")));
     }
 
     /**
@@ -78,11 +77,10 @@ class PoolTroubleTest {
         pgbouncer.diskFull(true);
         fixture.declare(Declarations.of(2, "pg2").build());
         still(() -> assertThat(pgbouncer.paused()).hasSize(2));
-        soon(
-                () ->
-                        assertThat(fixture.published(PoolFailed.class))
-                                .singleElement()
-                                .matches(e -> e.reason().contains("make room")));
+        soon(() ->
+                assertThat(fixture.published(PoolFailed.class))
+                        .singleElement()
+                        .matches(e -> e.reason().contains("make room")));
         // When
         pgbouncer.diskFull(false);
         // Then
@@ -98,11 +96,10 @@ class PoolTroubleTest {
         // When
         fixture.declare(Declarations.of(2, "pg2").build());
         // Then
-        soon(
-                () ->
-                        assertThat(fixture.published(PoolFailed.class))
-                                .singleElement()
-                                .matches(e -> e.reason().contains("%include")));
+        soon(() ->
+                assertThat(fixture.published(PoolFailed.class))
+                        .singleElement()
+                        .matches(e -> e.reason().contains("%include")));
     }
 
     @Test

@@ -28,12 +28,10 @@ class PoolWorkerTest {
         fixture.serving();
         // Then
         assertThat(pgbouncer.loaded()).isEqualTo(AT_1);
-        soon(
-                () ->
-                        assertThat(fixture.published(PoolApplied.class))
-                                .singleElement()
-                                .matches(
-                                        e -> e.epoch() == 1 && e.target().equals("10.0.0.1:5432")));
+        soon(() ->
+                assertThat(fixture.published(PoolApplied.class))
+                        .singleElement()
+                        .matches(e -> e.epoch() == 1 && e.target().equals("10.0.0.1:5432")));
     }
 
     @Test

@@ -49,14 +49,12 @@ class TwoConfiguratorsTest {
             }
             // Then
             await().pollInterval(Duration.ofMillis(10))
-                    .untilAsserted(
-                            () -> {
-                                assertThat(fixture.pgbouncer.loaded())
-                                        .isEqualTo(
-                                                Map.of("orders", "10.0.0.1", "bills", "10.0.0.1"));
-                                assertThat(fixture.pgbouncer.paused()).isEmpty();
-                                assertThat(fixture.recorded()).isEqualTo(new Epoch(5));
-                            });
+                    .untilAsserted(() -> {
+                        assertThat(fixture.pgbouncer.loaded())
+                                .isEqualTo(Map.of("orders", "10.0.0.1", "bills", "10.0.0.1"));
+                        assertThat(fixture.pgbouncer.paused()).isEmpty();
+                        assertThat(fixture.recorded()).isEqualTo(new Epoch(5));
+                    });
             assertThat(written(fixture.pgbouncer)).isSorted();
             Set<Long> announced = new HashSet<>();
             assertThat(fixture.published(PoolApplied.class))

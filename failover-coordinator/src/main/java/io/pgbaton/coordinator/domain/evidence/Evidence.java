@@ -61,9 +61,8 @@ public record Evidence(
      */
     public Evidence servedSince(String node, Duration ago) {
         Map<String, AgedObservation> left = new HashMap<>();
-        of(node).forEach(
-                        (vantage, observation) ->
-                                observation.servedSince(ago).ifPresent(s -> left.put(vantage, s)));
+        of(node).forEach((vantage, observation) ->
+                observation.servedSince(ago).ifPresent(s -> left.put(vantage, s)));
         return with(node, left);
     }
 
@@ -95,12 +94,11 @@ public record Evidence(
         return of(node).values().stream()
                 .filter(s -> s.fresh() && s.answered())
                 .min(
-                        Comparator.comparingDouble(
-                                s ->
-                                        s.age().toNanos() / 1e6
-                                                + s.seen().latencyMillis()
-                                                + Objects.requireNonNullElse(
-                                                        s.seen().stateAgeMillis(), 0L)));
+                        Comparator.comparingDouble(s ->
+                                s.age().toNanos() / 1e6
+                                        + s.seen().latencyMillis()
+                                        + Objects.requireNonNullElse(
+                                                s.seen().stateAgeMillis(), 0L)));
     }
 
     /**

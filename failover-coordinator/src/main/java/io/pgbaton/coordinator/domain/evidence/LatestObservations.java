@@ -145,15 +145,12 @@ public final class LatestObservations {
      */
     public Evidence at(long nanos) {
         Map<String, Map<String, AgedObservation>> all = new TreeMap<>();
-        byNode.forEach(
-                (node, vantages) -> {
-                    Map<String, AgedObservation> seen = new TreeMap<>();
-                    vantages.forEach(
-                            (vantage, e) ->
-                                    seen.put(
-                                            vantage, new AgedObservation(e.seen(), age(e, nanos))));
-                    all.put(node, seen);
-                });
+        byNode.forEach((node, vantages) -> {
+            Map<String, AgedObservation> seen = new TreeMap<>();
+            vantages.forEach((vantage, e) ->
+                    seen.put(vantage, new AgedObservation(e.seen(), age(e, nanos))));
+            all.put(node, seen);
+        });
         return new Evidence(all);
     }
 

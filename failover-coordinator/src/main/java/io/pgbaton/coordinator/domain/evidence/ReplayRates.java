@@ -68,24 +68,20 @@ public final class ReplayRates {
      */
     public Map<String, ReplayBacklog> backlogs(long nanos) {
         Map<String, ReplayBacklog> found = new HashMap<>();
-        samples.forEach(
-                (node, known) -> {
-                    if (nanos - known.getLast().nanos() <= WINDOW_NANOS && lags(known)) {
-                        found.put(
-                                node,
-                                new ReplayBacklog(known.getLast().backlog(), remaining(known)));
-                    }
-                });
+        samples.forEach((node, known) -> {
+            if (nanos - known.getLast().nanos() <= WINDOW_NANOS && lags(known)) {
+                found.put(node, new ReplayBacklog(known.getLast().backlog(), remaining(known)));
+            }
+        });
         return found;
     }
 
     private static boolean lags(Deque<Sample> known) {
         Sample last = known.getLast();
         return known.stream()
-                .anyMatch(
-                        old ->
-                                last.nanos() - old.nanos() >= LAG_NANOS
-                                        && old.received() > last.replayed());
+                .anyMatch(old ->
+                        last.nanos() - old.nanos() >= LAG_NANOS
+                                && old.received() > last.replayed());
     }
 
     private static @Nullable Duration remaining(Deque<Sample> known) {
@@ -94,10 +90,9 @@ public final class ReplayRates {
         long replayed = last.replayed() - first.replayed();
         boolean stalled =
                 known.stream()
-                        .anyMatch(
-                                old ->
-                                        last.nanos() - old.nanos() >= STALL_NANOS
-                                                && old.replayed() == last.replayed());
+                        .anyMatch(old ->
+                                last.nanos() - old.nanos() >= STALL_NANOS
+                                        && old.replayed() == last.replayed());
         if (replayed <= 0 || stalled) {
             return null;
         }

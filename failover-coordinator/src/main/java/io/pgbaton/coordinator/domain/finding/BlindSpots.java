@@ -49,12 +49,11 @@ final class BlindSpots {
         Set<String> reporting = new TreeSet<>();
         for (ClusterSpec.Node node : spec.nodes()) {
             evidence.of(node.name())
-                    .forEach(
-                            (vantage, observation) -> {
-                                if (observation.fresh()) {
-                                    reporting.add(vantage);
-                                }
-                            });
+                    .forEach((vantage, observation) -> {
+                        if (observation.fresh()) {
+                            reporting.add(vantage);
+                        }
+                    });
         }
         return reporting;
     }

@@ -29,10 +29,8 @@ final class Condition {
                         .filter(AgedObservation::fresh)
                         .filter(observation -> !observation.answered())
                         .min(Comparator.comparing(AgedObservation::age));
-        return newest.map(
-                        observation ->
-                                describeOutcome(
-                                        observation.seen().outcome(), observation.seen().detail()))
+        return newest.map(observation ->
+                        describeOutcome(observation.seen().outcome(), observation.seen().detail()))
                 .orElse("has not been probed recently");
     }
 

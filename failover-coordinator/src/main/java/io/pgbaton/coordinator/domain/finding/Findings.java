@@ -71,20 +71,19 @@ public final class Findings {
         List<Finding> found = new ArrayList<>();
         components
                 .poolsShut()
-                .forEach(
-                        (pool, logins) ->
-                                found.add(
-                                        new Finding(
-                                                Kind.POOL_SHUT,
-                                                pool,
-                                                !logins.ownOnly(),
-                                                "%s cannot open new server connections through pool %s: %s"
-                                                        .formatted(
-                                                                logins.ownOnly()
-                                                                        ? "the health-monitor, and possibly clients,"
-                                                                        : "clients",
-                                                                pool,
-                                                                logins.detail()))));
+                .forEach((pool, logins) ->
+                        found.add(
+                                new Finding(
+                                        Kind.POOL_SHUT,
+                                        pool,
+                                        !logins.ownOnly(),
+                                        "%s cannot open new server connections through pool %s: %s"
+                                                .formatted(
+                                                        logins.ownOnly()
+                                                                ? "the health-monitor, and possibly clients,"
+                                                                : "clients",
+                                                        pool,
+                                                        logins.detail()))));
         return found;
     }
 
@@ -92,21 +91,17 @@ public final class Findings {
         List<Finding> found = new ArrayList<>();
         components
                 .poolsDown()
-                .forEach(
-                        (pool, why) ->
-                                found.add(
-                                        Finding.critical(
-                                                Kind.POOL_DOWN,
-                                                pool,
-                                                "pool %s %s: %s"
-                                                        .formatted(pool, why, poolRemedy(why)))));
+                .forEach((pool, why) ->
+                        found.add(
+                                Finding.critical(
+                                        Kind.POOL_DOWN,
+                                        pool,
+                                        "pool %s %s: %s".formatted(pool, why, poolRemedy(why)))));
         components
                 .poolsPaused()
-                .forEach(
-                        (pool, databases) ->
-                                found.add(
-                                        Finding.critical(
-                                                Kind.POOL_PAUSED, pool, paused(pool, databases))));
+                .forEach((pool, databases) ->
+                        found.add(
+                                Finding.critical(Kind.POOL_PAUSED, pool, paused(pool, databases))));
         for (String pool : components.poolsWithoutConfigurator()) {
             found.add(
                     Finding.critical(

@@ -117,12 +117,11 @@ public record Forecast(
         return forecast.losses().stream()
                 .findFirst()
                 .filter(loss -> loss.harm() && loss.noSuccessor())
-                .map(
-                        loss ->
-                                Finding.critical(
-                                        Finding.Kind.NO_SUCCESSOR,
-                                        loss.part(),
-                                        "if %s is lost, %s".formatted(loss.part(), loss.then())));
+                .map(loss ->
+                        Finding.critical(
+                                Finding.Kind.NO_SUCCESSOR,
+                                loss.part(),
+                                "if %s is lost, %s".formatted(loss.part(), loss.then())));
     }
 
     private FailureForecast.Loss primary(Succession next) {
@@ -162,11 +161,8 @@ public record Forecast(
                         .toList();
         long standbys =
                 promotable.stream()
-                        .filter(
-                                node ->
-                                        evidence.state(node)
-                                                .filter(NodeState::inRecovery)
-                                                .isPresent())
+                        .filter(node ->
+                                evidence.state(node).filter(NodeState::inRecovery).isPresent())
                         .count();
         boolean waits =
                 spec.engine() == ClusterSpec.Engine.STREAMING
@@ -240,34 +236,30 @@ public record Forecast(
     private Set<String> reportingVantages() {
         Set<String> reporting = new TreeSet<>();
         evidence.of(topology.primary())
-                .forEach(
-                        (vantage, observation) -> {
-                            if (observation.fresh()
-                                    && spec.failover().vantages().contains(vantage)) {
-                                reporting.add(vantage);
-                            }
-                        });
+                .forEach((vantage, observation) -> {
+                    if (observation.fresh() && spec.failover().vantages().contains(vantage)) {
+                        reporting.add(vantage);
+                    }
+                });
         return reporting;
     }
 
     /** Merges the failures that have the same effect into one entry. */
     private static List<FailureForecast.Loss> mergeByEffect(List<FailureForecast.Loss> losses) {
         Map<FailureForecast.Loss, List<String>> parts = new LinkedHashMap<>();
-        losses.forEach(
-                loss ->
-                        parts.computeIfAbsent(
-                                        new FailureForecast.Loss(
-                                                "", loss.harm(), loss.then(), loss.noSuccessor()),
-                                        same -> new ArrayList<>())
-                                .add(loss.part()));
-        return parts.entrySet().stream()
-                .map(
-                        same ->
+        losses.forEach(loss ->
+                parts.computeIfAbsent(
                                 new FailureForecast.Loss(
-                                        String.join(" or ", same.getValue()),
-                                        same.getKey().harm(),
-                                        same.getKey().then(),
-                                        same.getKey().noSuccessor()))
+                                        "", loss.harm(), loss.then(), loss.noSuccessor()),
+                                same -> new ArrayList<>())
+                        .add(loss.part()));
+        return parts.entrySet().stream()
+                .map(same ->
+                        new FailureForecast.Loss(
+                                String.join(" or ", same.getValue()),
+                                same.getKey().harm(),
+                                same.getKey().then(),
+                                same.getKey().noSuccessor()))
                 .toList();
     }
 }

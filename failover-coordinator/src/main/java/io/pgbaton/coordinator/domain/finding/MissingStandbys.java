@@ -79,11 +79,9 @@ final class MissingStandbys {
         return evidence.backlog(node)
                 .filter(_ -> evidence.state(node).isPresent())
                 .map(backlog -> "it must first replay " + backlog.describe())
-                .orElseGet(
-                        () ->
-                                "%s; start %s there, or see its log%s"
-                                        .formatted(
-                                                condition, programName(spec), removalAdvice(spec)));
+                .orElseGet(() ->
+                        "%s; start %s there, or see its log%s"
+                                .formatted(condition, programName(spec), removalAdvice(spec)));
     }
 
     /**
@@ -125,10 +123,8 @@ final class MissingStandbys {
         return evidence.of(primary).values().stream()
                 .filter(AgedObservation::fresh)
                 .map(observation -> observation.seen().heartbeat())
-                .anyMatch(
-                        heartbeat ->
-                                heartbeat != null
-                                        && heartbeat.outcome() == HeartbeatOutcome.COMMITTED);
+                .anyMatch(heartbeat ->
+                        heartbeat != null && heartbeat.outcome() == HeartbeatOutcome.COMMITTED);
     }
 
     /**

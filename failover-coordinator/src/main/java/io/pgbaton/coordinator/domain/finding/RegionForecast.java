@@ -110,11 +110,8 @@ record RegionForecast(
 
     private Stream<Located> monitors() {
         return vantages.stream()
-                .map(
-                        vantage ->
-                                locate(
-                                        components.monitors().getOrDefault(vantage, vantage),
-                                        vantage));
+                .map(vantage ->
+                        locate(components.monitors().getOrDefault(vantage, vantage), vantage));
     }
 
     private Stream<Located> etcdMembers() {

@@ -24,21 +24,19 @@ final class SimulatedPrimaryFailure {
     static Evidence of(String primary, Evidence now) {
         Map<String, Map<String, AgedObservation>> then = new HashMap<>();
         now.byNode()
-                .forEach(
-                        (node, seen) -> {
-                            Map<String, AgedObservation> of = new HashMap<>();
-                            seen.forEach(
-                                    (vantage, observation) ->
-                                            of.put(
-                                                    vantage,
-                                                    new AgedObservation(
-                                                            node.equals(primary)
-                                                                    ? refused(observation.seen())
-                                                                    : cutOff(observation.seen()),
-                                                            observation.age(),
-                                                            observation.validity())));
-                            then.put(node, of);
-                        });
+                .forEach((node, seen) -> {
+                    Map<String, AgedObservation> of = new HashMap<>();
+                    seen.forEach((vantage, observation) ->
+                            of.put(
+                                    vantage,
+                                    new AgedObservation(
+                                            node.equals(primary)
+                                                    ? refused(observation.seen())
+                                                    : cutOff(observation.seen()),
+                                            observation.age(),
+                                            observation.validity())));
+                    then.put(node, of);
+                });
         return new Evidence(then);
     }
 

@@ -16,15 +16,12 @@ final class SlowNodes {
         return spec.nodes().stream()
                 .map(ClusterSpec.Node::name)
                 .filter(node -> isSlow(spec, evidence, node))
-                .map(
-                        node ->
-                                Finding.warning(
-                                        Kind.NODE_SLOW,
-                                        node,
-                                        "%s is slow: it takes more than %d ms to answer a health-monitor; check its CPU and disk load, and the network"
-                                                .formatted(
-                                                        node,
-                                                        AgedObservation.SLOW_LATENCY.toMillis())))
+                .map(node ->
+                        Finding.warning(
+                                Kind.NODE_SLOW,
+                                node,
+                                "%s is slow: it takes more than %d ms to answer a health-monitor; check its CPU and disk load, and the network"
+                                        .formatted(node, AgedObservation.SLOW_LATENCY.toMillis())))
                 .toList();
     }
 
@@ -36,10 +33,9 @@ final class SlowNodes {
         Duration recent = spec.failover().silence().plus(AgedObservation.MAX_AGE);
         return spec.failover().vantages().stream()
                 .map(evidence.of(node)::get)
-                .anyMatch(
-                        observation ->
-                                observation != null
-                                        && observation.answeredAfter(AgedObservation.SLOW_LATENCY)
-                                        && observation.age().compareTo(recent) <= 0);
+                .anyMatch(observation ->
+                        observation != null
+                                && observation.answeredAfter(AgedObservation.SLOW_LATENCY)
+                                && observation.age().compareTo(recent) <= 0);
     }
 }

@@ -168,12 +168,10 @@ final class WaitingWrites {
                             rule.n() == 1 ? "a standby" : rule.n() + " standbys",
                             primary,
                             missing.stream()
-                                    .map(
-                                            node ->
-                                                    node
-                                                            + " "
-                                                            + Condition.ofStandby(
-                                                                    evidence, node, primary))
+                                    .map(node ->
+                                            node
+                                                    + " "
+                                                    + Condition.ofStandby(evidence, node, primary))
                                     .collect(Collectors.joining("; ")),
                             MissingStandbys.programName(spec),
                             String.join(" or ", missing));

@@ -63,13 +63,10 @@ public record RestartCheck(
     private Optional<String> raisedLimit() {
         NextStart primary = of(topology.primary());
         return Parameters.LIMITS.stream()
-                .filter(
-                        limit ->
-                                standbys()
-                                        .anyMatch(
-                                                node ->
-                                                        of(node).currentValue(limit)
-                                                                < primary.nextValue(limit)))
+                .filter(limit ->
+                        standbys()
+                                .anyMatch(node ->
+                                        of(node).currentValue(limit) < primary.nextValue(limit)))
                 .findFirst();
     }
 
@@ -93,10 +90,9 @@ public record RestartCheck(
             return afterPrimaryRestart();
         }
         return stops.stream()
-                .flatMap(
-                        node ->
-                                Parameters.LIMITS.stream()
-                                        .flatMap(limit -> tooLowReason(node, limit).stream()))
+                .flatMap(node ->
+                        Parameters.LIMITS.stream()
+                                .flatMap(limit -> tooLowReason(node, limit).stream()))
                 .findFirst()
                 .or(this::noCandidate);
     }
@@ -114,14 +110,11 @@ public record RestartCheck(
         later.put(primary, of(primary).restarted());
         RestartCheck then = new RestartCheck(spec, topology, later, stops);
         return standbys()
-                .flatMap(
-                        node ->
-                                Parameters.LIMITS.stream()
-                                        .filter(
-                                                limit ->
-                                                        of(node).nextValue(limit)
-                                                                < of(primary).nextValue(limit))
-                                        .flatMap(limit -> then.tooLowReason(node, limit).stream()))
+                .flatMap(node ->
+                        Parameters.LIMITS.stream()
+                                .filter(limit ->
+                                        of(node).nextValue(limit) < of(primary).nextValue(limit))
+                                .flatMap(limit -> then.tooLowReason(node, limit).stream()))
                 .findFirst();
     }
 
@@ -222,10 +215,9 @@ public record RestartCheck(
 
     private boolean differs(String limit) {
         return standbys()
-                .anyMatch(
-                        node ->
-                                valueAfterRestart(node, limit)
-                                        != valueAfterRestart(topology.primary(), limit));
+                .anyMatch(node ->
+                        valueAfterRestart(node, limit)
+                                != valueAfterRestart(topology.primary(), limit));
     }
 
     private String values(String limit) {
@@ -236,19 +228,16 @@ public record RestartCheck(
 
     private List<String> candidates() {
         return promotable().stream()
-                .filter(
-                        candidate ->
-                                Parameters.LIMITS.stream()
-                                        .allMatch(limit -> isLowest(candidate, limit)))
+                .filter(candidate ->
+                        Parameters.LIMITS.stream().allMatch(limit -> isLowest(candidate, limit)))
                 .toList();
     }
 
     private boolean isLowest(String candidate, String limit) {
         return spec.nodes().stream()
-                .allMatch(
-                        node ->
-                                valueAfterRestart(node.name(), limit)
-                                        >= valueAfterRestart(candidate, limit));
+                .allMatch(node ->
+                        valueAfterRestart(node.name(), limit)
+                                >= valueAfterRestart(candidate, limit));
     }
 
     /** Returns the value that a node will run with at the end of the rolling restart. */

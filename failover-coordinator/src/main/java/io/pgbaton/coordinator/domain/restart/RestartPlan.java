@@ -44,10 +44,8 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
         return Stream.concat(
                         stops.stream()
                                 .filter(RestartStep::moves)
-                                .map(
-                                        stop ->
-                                                RestartStep.waitingInPlace(
-                                                        stop.node(), stop.pending())),
+                                .map(stop ->
+                                        RestartStep.waitingInPlace(stop.node(), stop.pending())),
                         stops.stream().filter(stop -> !stop.moves()))
                 .toList();
     }
@@ -57,16 +55,12 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
      * that they need has yet to be observed.
      */
     public boolean awaitsParameters(Optional<ParameterReport> report) {
-        return report.map(
-                        known ->
-                                !known.declared().equals(spec.parameters())
-                                        || known.nodes().stream()
-                                                .anyMatch(
-                                                        node ->
-                                                                !pending(node.node())
-                                                                        .containsAll(
-                                                                                node
-                                                                                        .pendingRestart())))
+        return report.map(known ->
+                        !known.declared().equals(spec.parameters())
+                                || known.nodes().stream()
+                                        .anyMatch(node ->
+                                                !pending(node.node())
+                                                        .containsAll(node.pendingRestart())))
                 .orElse(!spec.parameters().isEmpty());
     }
 
@@ -113,13 +107,9 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
         return evidence.state(node)
                 .map(NodeState::replayLsn)
                 .map(Lsn::parse)
-                .filter(
-                        replayed ->
-                                end.filter(
-                                                written ->
-                                                        written.bytes() - replayed.bytes()
-                                                                > Lag.MAX_BYTES)
-                                        .isPresent());
+                .filter(replayed ->
+                        end.filter(written -> written.bytes() - replayed.bytes() > Lag.MAX_BYTES)
+                                .isPresent());
     }
 
     /** Returns why a standby is not in sync with the primary, or empty if it is. */
@@ -158,10 +148,9 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
     public Optional<String> restartObjection(String node) {
         return evidence.state(node)
                 .filter(state -> state.replayPaused() && !spec.nodeOrThrow(node).promotable())
-                .map(
-                        state ->
-                                "replay on %1$s is paused, and a restart would resume it; run select pg_wal_replay_resume() there first, or restart PostgreSQL on %1$s yourself"
-                                        .formatted(node));
+                .map(state ->
+                        "replay on %1$s is paused, and a restart would resume it; run select pg_wal_replay_resume() there first, or restart PostgreSQL on %1$s yourself"
+                                .formatted(node));
     }
 
     /**

@@ -134,11 +134,10 @@ public record SiteChecks(
             Optional<String> against =
                     objection(node, primary.get())
                             .or(() -> lag(node, primary.get()))
-                            .or(
-                                    () ->
-                                            node.promotable()
-                                                    ? readiness.promotionBlockers(node.name())
-                                                    : Optional.empty());
+                            .or(() ->
+                                    node.promotable()
+                                            ? readiness.promotionBlockers(node.name())
+                                            : Optional.empty());
             checks.add(
                     new Check(
                             "standby",
@@ -155,13 +154,8 @@ public record SiteChecks(
         }
         readiness
                 .unknown()
-                .forEach(
-                        (node, what) ->
-                                checks.add(
-                                        new Check(
-                                                SwitchoverReport.UNKNOWN,
-                                                true,
-                                                node + ": " + what)));
+                .forEach((node, what) ->
+                        checks.add(new Check(SwitchoverReport.UNKNOWN, true, node + ": " + what)));
         snapshot.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         return checks;
     }
@@ -255,11 +249,8 @@ public record SiteChecks(
                 .filter(standby -> node.promotable() && !hasRecentHeartbeat(standby, primary))
                 .map(standby -> primary.replayed().bytes() - standby.replayed().bytes())
                 .filter(behind -> behind > Lag.MAX_BYTES)
-                .map(
-                        behind ->
-                                "is "
-                                        + (behind >> 20)
-                                        + " MB behind; try again once it has caught up");
+                .map(behind ->
+                        "is " + (behind >> 20) + " MB behind; try again once it has caught up");
     }
 
     private static boolean hasRecentHeartbeat(SiteNodeState standby, SiteNodeState primary) {
@@ -292,12 +283,11 @@ public record SiteChecks(
         return snapshot.candidates().keySet().stream()
                 .flatMap(node -> snapshot.completeUntil(node, topology).stream())
                 .max(Comparator.naturalOrder())
-                .map(
-                        until ->
-                                "the commits that site %s acknowledged after %s; the amount can be determined only on its nodes"
-                                        .formatted(
-                                                snapshot.sites().other(),
-                                                until.truncatedTo(ChronoUnit.SECONDS)))
+                .map(until ->
+                        "the commits that site %s acknowledged after %s; the amount can be determined only on its nodes"
+                                .formatted(
+                                        snapshot.sites().other(),
+                                        until.truncatedTo(ChronoUnit.SECONDS)))
                 .orElse(
                         "unknown, and possibly a lot of data: no node at this site has a heartbeat from site "
                                 + snapshot.sites().other());
@@ -320,10 +310,8 @@ public record SiteChecks(
         String silent =
                 snapshot.spec().remoteNodes().stream()
                         .map(ClusterSpec.Node::name)
-                        .filter(
-                                node ->
-                                        snapshot.of(node).isEmpty()
-                                                && !snapshot.refusing().contains(node))
+                        .filter(node ->
+                                snapshot.of(node).isEmpty() && !snapshot.refusing().contains(node))
                         .collect(Collectors.joining(", "));
         if (silent.isEmpty()) {
             return new Check(
@@ -402,13 +390,11 @@ public record SiteChecks(
     public static List<String> declaredNodes(ClusterSpec spec) {
         Sites sites = Objects.requireNonNull(spec.sites());
         return spec.allNodes().stream()
-                .map(
-                        node ->
-                                node.name()
-                                        + (spec.isRemote(node.name())
-                                                        == sites.here().equals(sites.first())
-                                                ? " at the second"
-                                                : " at the first"))
+                .map(node ->
+                        node.name()
+                                + (spec.isRemote(node.name()) == sites.here().equals(sites.first())
+                                        ? " at the second"
+                                        : " at the first"))
                 .sorted()
                 .toList();
     }

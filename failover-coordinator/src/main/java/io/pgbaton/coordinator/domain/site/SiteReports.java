@@ -90,23 +90,18 @@ public final class SiteReports {
         return report.nodes().stream()
                 .filter(line -> spec.isRemote(line.node()) != spec.isRemote(topology.primary()))
                 .filter(line -> spec.nodeOrThrow(line.node()).promotable())
-                .filter(
-                        line ->
-                                line.completeUntil() == null
-                                        || line.completeUntil().isBefore(oldest))
-                .map(
-                        line ->
-                                "%s (%s%s)"
-                                        .formatted(
-                                                line.node(),
-                                                line.stateText(),
-                                                line.completeUntil() == null
-                                                        ? ""
-                                                        : ", complete until "
-                                                                + line.completeUntil()
-                                                                        .truncatedTo(
-                                                                                ChronoUnit
-                                                                                        .SECONDS)))
+                .filter(line ->
+                        line.completeUntil() == null || line.completeUntil().isBefore(oldest))
+                .map(line ->
+                        "%s (%s%s)"
+                                .formatted(
+                                        line.node(),
+                                        line.stateText(),
+                                        line.completeUntil() == null
+                                                ? ""
+                                                : ", complete until "
+                                                        + line.completeUntil()
+                                                                .truncatedTo(ChronoUnit.SECONDS)))
                 .toList();
     }
 
@@ -117,15 +112,14 @@ public final class SiteReports {
     public static List<String> describeDivergedData(Collection<Rejoin> rejoins) {
         return rejoins.stream()
                 .filter(rejoin -> rejoin.kept() != null)
-                .map(
-                        rejoin ->
-                                "%s had %s; its data from before are in %s"
-                                        .formatted(
-                                                rejoin.node(),
-                                                rejoin.lost() == null
-                                                        ? "an unknown number of transactions"
-                                                        : rejoin.lost() + ", heartbeats among them",
-                                                rejoin.kept()))
+                .map(rejoin ->
+                        "%s had %s; its data from before are in %s"
+                                .formatted(
+                                        rejoin.node(),
+                                        rejoin.lost() == null
+                                                ? "an unknown number of transactions"
+                                                : rejoin.lost() + ", heartbeats among them",
+                                        rejoin.kept()))
                 .toList();
     }
 }

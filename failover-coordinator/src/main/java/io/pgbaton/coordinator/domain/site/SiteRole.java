@@ -86,10 +86,8 @@ public record SiteRole(
     private boolean confirmed() {
         if (record == null
                 || snapshot.localNodes().entrySet().stream()
-                        .anyMatch(
-                                node ->
-                                        record.isWitness(
-                                                node.getKey(), node.getValue().started()))) {
+                        .anyMatch(node ->
+                                record.isWitness(node.getKey(), node.getValue().started()))) {
             return true;
         }
         return snapshot.unasked().isEmpty()

@@ -68,11 +68,10 @@ public record SiteSnapshot(
     public SortedMap<String, SiteNodeState> candidates() {
         SortedMap<String, SiteNodeState> found = localNodes();
         found.entrySet()
-                .removeIf(
-                        node ->
-                                !node.getValue().standby()
-                                        || node.getValue().delayed()
-                                        || !spec.nodeOrThrow(node.getKey()).promotable());
+                .removeIf(node ->
+                        !node.getValue().standby()
+                                || node.getValue().delayed()
+                                || !spec.nodeOrThrow(node.getKey()).promotable());
         return found;
     }
 
@@ -109,11 +108,10 @@ public record SiteSnapshot(
     public Set<String> nodesSharingHistory(Topology topology) {
         SortedMap<String, SiteNodeState> found = localNodes();
         found.entrySet()
-                .removeIf(
-                        node ->
-                                !node.getValue().follows(topology.epoch(), node.getKey())
-                                        && !(node.getKey().equals(topology.primary())
-                                                && node.getValue().acceptsWrites()));
+                .removeIf(node ->
+                        !node.getValue().follows(topology.epoch(), node.getKey())
+                                && !(node.getKey().equals(topology.primary())
+                                        && node.getValue().acceptsWrites()));
         return found.keySet();
     }
 
@@ -126,10 +124,9 @@ public record SiteSnapshot(
         SortedMap<String, Rejoin.How> diverged = new TreeMap<>(note.astray());
         diverged.keySet().removeIf(node -> following.contains(node) || spec.node(node).isEmpty());
         diverged.entrySet()
-                .removeIf(
-                        node ->
-                                node.getValue() == Rejoin.How.REWOUND
-                                        && hasReplayed(node.getKey(), note.topology()));
+                .removeIf(node ->
+                        node.getValue() == Rejoin.How.REWOUND
+                                && hasReplayed(node.getKey(), note.topology()));
         return diverged;
     }
 
@@ -147,11 +144,10 @@ public record SiteSnapshot(
      * site and prove nothing.
      */
     public Optional<Instant> completeUntil(String node, Topology topology) {
-        return of(node).filter(
-                        state ->
-                                state.standby()
-                                        && spec.isRemote(state.marker().node())
-                                                == spec.isRemote(topology.primary()))
+        return of(node).filter(state ->
+                        state.standby()
+                                && spec.isRemote(state.marker().node())
+                                        == spec.isRemote(topology.primary()))
                 .map(SiteNodeState::heartbeat);
     }
 

@@ -49,13 +49,12 @@ public final class FenceCommand {
     public void start() {
         Thread.ofVirtual()
                 .name("fence-command-" + node)
-                .start(
-                        () -> {
-                            HostCommand.Result result = command.run();
-                            LOG.infof(
-                                    "fence command ended node=%s end=%s detail=%s",
-                                    node, result.end(), result.detail());
-                        });
+                .start(() -> {
+                    HostCommand.Result result = command.run();
+                    LOG.infof(
+                            "fence command ended node=%s end=%s detail=%s",
+                            node, result.end(), result.detail());
+                });
     }
 
     /**

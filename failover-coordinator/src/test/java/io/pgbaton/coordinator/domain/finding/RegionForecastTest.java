@@ -109,12 +109,9 @@ class RegionForecastTest {
                         """
                                 .formatted(
                                         IntStream.range(0, layout.length())
-                                                .mapToObj(
-                                                        i ->
-                                                                "{ name: n%d, host: h%1$d, region: %s }"
-                                                                        .formatted(
-                                                                                i,
-                                                                                layout.charAt(i)))
+                                                .mapToObj(i ->
+                                                        "{ name: n%d, host: h%1$d, region: %s }"
+                                                                .formatted(i, layout.charAt(i)))
                                                 .collect(Collectors.joining(", ")),
                                         regions),
                         "test");

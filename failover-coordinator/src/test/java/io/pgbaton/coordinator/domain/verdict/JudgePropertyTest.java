@@ -101,16 +101,14 @@ class JudgePropertyTest {
                 situation.looks.stream()
                         .filter(l -> VANTAGES.subList(0, situation.named).contains(l.vantage))
                         .filter(l -> l.age <= 1000)
-                        .filter(
-                                l ->
-                                        switch (l.outcome) {
-                                            case REFUSED ->
-                                                    (l.count >= 2 && l.lasted >= 100)
-                                                            || l.missing >= 3000;
-                                            case SILENT -> l.missing >= 3000;
-                                            case RESTARTING -> l.lasted >= 5000;
-                                            case ANSWERED, REJECTED -> false;
-                                        })
+                        .filter(l ->
+                                switch (l.outcome) {
+                                    case REFUSED ->
+                                            (l.count >= 2 && l.lasted >= 100) || l.missing >= 3000;
+                                    case SILENT -> l.missing >= 3000;
+                                    case RESTARTING -> l.lasted >= 5000;
+                                    case ANSWERED, REJECTED -> false;
+                                })
                         .map(Look::vantage)
                         .collect(Collectors.toSet());
         if (missing.size() * 2 <= situation.named) {

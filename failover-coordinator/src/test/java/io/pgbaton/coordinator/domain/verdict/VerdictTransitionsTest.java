@@ -51,15 +51,14 @@ class VerdictTransitionsTest {
         for (SourceReports words : SourceReports.all()) {
             VERDICTS.put(words, Judge.judge(FOUR, SECOND, words.evidence()).verdict().label());
         }
-        VERDICTS.forEach(
-                (words, from) -> {
-                    for (SourceReports next : words.changed()) {
-                        String to = Objects.requireNonNull(VERDICTS.get(next));
-                        if (!to.equals(from)) {
-                            TAKEN.add(from + " -> " + to);
-                        }
-                    }
-                });
+        VERDICTS.forEach((words, from) -> {
+            for (SourceReports next : words.changed()) {
+                String to = Objects.requireNonNull(VERDICTS.get(next));
+                if (!to.equals(from)) {
+                    TAKEN.add(from + " -> " + to);
+                }
+            }
+        });
     }
 
     @Test

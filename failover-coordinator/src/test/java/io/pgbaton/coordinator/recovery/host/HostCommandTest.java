@@ -120,13 +120,12 @@ class HostCommandTest {
         // When
         List<HostCommand.Result> results =
                 Stream.of(List.of("true"), List.of("sh", "-c", "true"))
-                        .map(
-                                command ->
-                                        new HostCommand(
-                                                        new ClusterSpec.Command(command, LONG),
-                                                        NODE,
-                                                        permitted)
-                                                .run())
+                        .map(command ->
+                                new HostCommand(
+                                                new ClusterSpec.Command(command, LONG),
+                                                NODE,
+                                                permitted)
+                                        .run())
                         .toList();
 
         // Then

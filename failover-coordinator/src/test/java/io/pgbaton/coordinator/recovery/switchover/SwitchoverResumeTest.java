@@ -121,10 +121,8 @@ class SwitchoverResumeTest {
         // Then
         fixture.assertTakenBack();
         assertThat(List.of(fixture.r2, fixture.r3))
-                .allSatisfy(
-                        standby ->
-                                assertThat(standby.files.get("primary_conninfo"))
-                                        .contains("host='r1."));
+                .allSatisfy(standby ->
+                        assertThat(standby.files.get("primary_conninfo")).contains("host='r1."));
     }
 
     /**

@@ -141,12 +141,11 @@ final class ApplicationPools {
      */
     boolean mayBeRejected(Instant now) {
         return pools.values().stream()
-                .anyMatch(
-                        pool ->
-                                !pool.logins.isEmpty()
-                                        || pool.served == null
-                                        || (pool.served.isBefore(now)
-                                                && pool.served.isAfter(now.minus(SEARCH))));
+                .anyMatch(pool ->
+                        !pool.logins.isEmpty()
+                                || pool.served == null
+                                || (pool.served.isBefore(now)
+                                        && pool.served.isAfter(now.minus(SEARCH))));
     }
 
     /**
@@ -158,25 +157,21 @@ final class ApplicationPools {
         Predicate<Pool> recent =
                 pool -> pool.served != null && pool.served.isAfter(now.minus(RETIRED));
         Set<String> inUse = new HashSet<>();
-        pools.forEach(
-                (name, pool) -> {
-                    if (recent.test(pool)) {
-                        inUse.add(name.database());
-                    }
-                });
+        pools.forEach((name, pool) -> {
+            if (recent.test(pool)) {
+                inUse.add(name.database());
+            }
+        });
         return pools.entrySet().stream()
-                .filter(
-                        pool ->
-                                recent.test(pool.getValue())
-                                        || !inUse.contains(pool.getKey().database()))
+                .filter(pool ->
+                        recent.test(pool.getValue()) || !inUse.contains(pool.getKey().database()))
                 .limit(MAX_POOLS)
-                .map(
-                        pool ->
-                                new PoolObserved.Client(
-                                        pool.getKey().database(),
-                                        pool.getKey().user(),
-                                        pool.getValue().address,
-                                        pool.getValue().tls))
+                .map(pool ->
+                        new PoolObserved.Client(
+                                pool.getKey().database(),
+                                pool.getKey().user(),
+                                pool.getValue().address,
+                                pool.getValue().tls))
                 .toList();
     }
 
@@ -188,17 +183,13 @@ final class ApplicationPools {
         return pools.entrySet().stream()
                 .filter(pool -> pool.getValue().logins.size() >= FAILED_LOGINS)
                 .findFirst()
-                .map(
-                        pool ->
-                                new PoolObserved.Logins(
-                                        ProbeOutcome.REJECTED,
-                                        false,
-                                        Duration.between(pool.getValue().logins.getFirst(), now)
-                                                .toMillis(),
-                                        "PgBouncer's logins as %s to database %s keep failing: see its log, and compare the role's password with auth_file"
-                                                .formatted(
-                                                        pool.getKey().user(),
-                                                        pool.getKey().database())))
+                .map(pool ->
+                        new PoolObserved.Logins(
+                                ProbeOutcome.REJECTED,
+                                false,
+                                Duration.between(pool.getValue().logins.getFirst(), now).toMillis(),
+                                "PgBouncer's logins as %s to database %s keep failing: see its log, and compare the role's password with auth_file"
+                                        .formatted(pool.getKey().user(), pool.getKey().database())))
                 .orElse(null);
     }
 

@@ -248,14 +248,13 @@ public final class PgBouncerObserver implements PoolObserver {
     /** Returns the columns of {@code SHOW DATABASES} that do not change with the load. */
     private static List<List<@Nullable String>> routes(Rows rows) {
         return IntStream.range(0, rows.size())
-                .<List<@Nullable String>>mapToObj(
-                        row ->
-                                Arrays.asList(
-                                        rows.get(row, "name"),
-                                        rows.get(row, "host"),
-                                        rows.get(row, "port"),
-                                        rows.get(row, "paused"),
-                                        rows.get(row, "disabled")))
+                .<List<@Nullable String>>mapToObj(row ->
+                        Arrays.asList(
+                                rows.get(row, "name"),
+                                rows.get(row, "host"),
+                                rows.get(row, "port"),
+                                rows.get(row, "paused"),
+                                rows.get(row, "disabled")))
                 .toList();
     }
 
@@ -310,11 +309,10 @@ public final class PgBouncerObserver implements PoolObserver {
      */
     private boolean pointsToNode(@Nullable String hosts, @Nullable String port) {
         return Arrays.stream(hosts == null ? new String[] {"/"} : hosts.split(","))
-                .anyMatch(
-                        host ->
-                                nodes.stream()
-                                        .filter(n -> String.valueOf(n.port()).equals(port))
-                                        .anyMatch(n -> refersToHost(host, n.host())));
+                .anyMatch(host ->
+                        nodes.stream()
+                                .filter(n -> String.valueOf(n.port()).equals(port))
+                                .anyMatch(n -> refersToHost(host, n.host())));
     }
 
     /**

@@ -50,7 +50,8 @@ public final class HeartbeatWriter implements AutoCloseable {
             """
             from pg_stat_activity \
             where application_name = current_setting('application_name') \
-            and usename = current_user and pid <> pg_backend_pid()""";
+            and usename = current_user and pid <> pg_backend_pid()\
+            """;
 
     private static final String TERMINATE_LEFTOVERS =
             "select count(pg_terminate_backend(pid)) " + LEFTOVERS;
@@ -61,7 +62,8 @@ public final class HeartbeatWriter implements AutoCloseable {
             """
             with room as materialized \
             (select repeat(md5(i::text), 128) as filler from generate_series(1, 256) i) \
-            select count(filler) from room""";
+            select count(filler) from room\
+            """;
 
     private final NodeDialer dialer;
     private final String vantage;

@@ -209,12 +209,11 @@ public final class NodeObserver implements AutoCloseable {
         ProbeConnection fresh =
                 new ProbeConnection(dialer.connect(address, login, limits.login()), clock);
         fresh.session()
-                .onClosed(
-                        () -> {
-                            if (kept == fresh && !probing) {
-                                onChange.run();
-                            }
-                        });
+                .onClosed(() -> {
+                    if (kept == fresh && !probing) {
+                        onChange.run();
+                    }
+                });
         return fresh;
     }
 

@@ -137,11 +137,8 @@ final class NodeStateReader {
     private static Map<String, Instant> heartbeats(JsonNode rows) {
         Map<String, Instant> newest = new TreeMap<>();
         rows.properties()
-                .forEach(
-                        row ->
-                                newest.put(
-                                        row.getKey(),
-                                        Instant.ofEpochMilli(row.getValue().asLong())));
+                .forEach(row ->
+                        newest.put(row.getKey(), Instant.ofEpochMilli(row.getValue().asLong())));
         return newest;
     }
 

@@ -49,7 +49,8 @@ final class ProbeQuery {
             (select json_agg(json_build_object('name', application_name, 'state', state, \
             'sync', sync_state, 'flush', flush_lsn::text, 'lag', \
             pg_wal_lsn_diff(coalesce(w.write_lsn, w.replay_lsn), flush_lsn)::bigint))::text \
-            from pg_stat_replication) as senders"""
+            from pg_stat_replication) as senders\
+            """
                     .formatted(LimitPause.CONDITION);
 
     private static final String FULL =
@@ -69,19 +70,22 @@ final class ProbeQuery {
             exists (select from pg_class c join pg_namespace n on n.oid = c.relnamespace \
             where n.nspname = 'pgbaton' and c.relname = 'heartbeat' \
             and has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select')) \
-            as can_heartbeats""";
+            as can_heartbeats\
+            """;
 
     private static final String PROMISED =
             """
             ,
             (select setting from pg_file_settings where name = 'pgbaton.promised' \
-            order by seqno desc limit 1) as promised""";
+            order by seqno desc limit 1) as promised\
+            """;
 
     private static final String HEARTBEATS =
             """
             ,
             (select json_object_agg(vantage, (extract(epoch from at) * 1000)::bigint)::text \
-            from pgbaton.heartbeat) as heartbeats""";
+            from pgbaton.heartbeat) as heartbeats\
+            """;
 
     /** The query of a ping, which shows a change of role and a reload. */
     static final String PING =

@@ -189,7 +189,8 @@ class NodeObserverTest {
                 "senders",
                         """
                         [{"name":"pg2","state":"streaming","sync":"quorum","flush":"0/3000060",\
-                        "lag":96}]""",
+                        "lag":96}]\
+                        """,
                 "can_promised", readable ? "t" : "f",
                 "can_heartbeats", readable ? "t" : "f",
                 "promised", "3_77");
@@ -206,7 +207,8 @@ class NodeObserverTest {
                 "receiver",
                         """
                         {"status":"streaming","host":"127.0.0.11","port":5432,\
-                        "slot":"pgbaton_3_pg2","timeline":3,"age":120}""",
+                        "slot":"pgbaton_3_pg2","timeline":3,"age":120}\
+                        """,
                 "can_promised", "f",
                 "can_heartbeats", "t",
                 "heartbeats", "{\"a\":" + (now - 1500) + ",\"b\":" + (now - 2500) + "}");

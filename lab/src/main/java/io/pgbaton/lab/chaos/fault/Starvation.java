@@ -22,16 +22,15 @@ public final class Starvation implements AutoCloseable {
                 Thread.ofPlatform()
                         .name("starvation")
                         .daemon()
-                        .unstarted(
-                                () -> {
-                                    while (!closed) {
-                                        hosts.forEach(lab::freeze);
-                                        LockSupport.parkNanos(period.minus(running).toNanos());
-                                        hosts.forEach(lab::thaw);
-                                        LockSupport.parkNanos(running.toNanos());
-                                        periods.incrementAndGet();
-                                    }
-                                });
+                        .unstarted(() -> {
+                            while (!closed) {
+                                hosts.forEach(lab::freeze);
+                                LockSupport.parkNanos(period.minus(running).toNanos());
+                                hosts.forEach(lab::thaw);
+                                LockSupport.parkNanos(running.toNanos());
+                                periods.incrementAndGet();
+                            }
+                        });
     }
 
     public Starvation start() {

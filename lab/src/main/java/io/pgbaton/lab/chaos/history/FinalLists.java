@@ -13,14 +13,13 @@ final class FinalLists {
 
     FinalLists(Map<Integer, List<Long>> lists) {
         this.lists = Map.copyOf(lists);
-        lists.forEach(
-                (list, elements) -> {
-                    Map<Long, Integer> at = new HashMap<>();
-                    for (int i = 0; i < elements.size(); i++) {
-                        at.putIfAbsent(elements.get(i), i);
-                    }
-                    positions.put(list, at);
-                });
+        lists.forEach((list, elements) -> {
+            Map<Long, Integer> at = new HashMap<>();
+            for (int i = 0; i < elements.size(); i++) {
+                at.putIfAbsent(elements.get(i), i);
+            }
+            positions.put(list, at);
+        });
     }
 
     Set<Integer> keys() {

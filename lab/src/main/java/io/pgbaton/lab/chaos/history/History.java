@@ -79,11 +79,10 @@ public final class History implements AutoCloseable {
             over.add(read);
             ObjectNode line = answer(read, server);
             ObjectNode values = line.putObject("seen");
-            seen.forEach(
-                    (list, elements) -> {
-                        ArrayNode array = values.putArray(list.toString());
-                        elements.forEach(array::add);
-                    });
+            seen.forEach((list, elements) -> {
+                ArrayNode array = values.putArray(list.toString());
+                elements.forEach(array::add);
+            });
             write(line);
         }
     }

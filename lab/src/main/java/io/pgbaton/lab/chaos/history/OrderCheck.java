@@ -29,13 +29,12 @@ final class OrderCheck {
                 acknowledged
                         .before(later)
                         .filter(e -> lists.position(list, e.id()).getAsInt() > at)
-                        .ifPresent(
-                                earlier ->
-                                        found.add(
-                                                new Violation(
-                                                        Kind.ORDER,
-                                                        "in list %d, %s precedes %s, which had already been acknowledged"
-                                                                .formatted(list, later, earlier))));
+                        .ifPresent(earlier ->
+                                found.add(
+                                        new Violation(
+                                                Kind.ORDER,
+                                                "in list %d, %s precedes %s, which had already been acknowledged"
+                                                        .formatted(list, later, earlier))));
             }
         }
         return found;

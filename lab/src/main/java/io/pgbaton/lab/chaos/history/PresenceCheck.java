@@ -49,10 +49,8 @@ final class PresenceCheck {
             }
         }
         lists.keys()
-                .forEach(
-                        list ->
-                                found.addAll(
-                                        unexpectedElements(list, lists.elements(list), byElement)));
+                .forEach(list ->
+                        found.addAll(unexpectedElements(list, lists.elements(list), byElement)));
         return found;
     }
 

@@ -26,13 +26,12 @@ final class ReadCheck {
         List<Violation> found = new ArrayList<>();
         for (Read read : reads) {
             read.seen()
-                    .forEach(
-                            (list, seen) -> {
-                                vanished(read, list, seen, lists, byElement)
-                                        .filter(_ -> !atAnOldPrimary(read, newest))
-                                        .ifPresent(found::add);
-                                torn(read, list, seen, byElement).ifPresent(found::add);
-                            });
+                    .forEach((list, seen) -> {
+                        vanished(read, list, seen, lists, byElement)
+                                .filter(_ -> !atAnOldPrimary(read, newest))
+                                .ifPresent(found::add);
+                        torn(read, list, seen, byElement).ifPresent(found::add);
+                    });
         }
         return found;
     }

@@ -50,11 +50,10 @@ class HistoryJudgePropertyTest {
 
         // Then
         assertThat(judgement.violations())
-                .anySatisfy(
-                        violation -> {
-                            assertThat(violation.kind()).isEqualTo(Kind.LOST_WRITE);
-                            assertThat(violation.text()).contains("append " + victim.id() + " ");
-                        });
+                .anySatisfy(violation -> {
+                    assertThat(violation.kind()).isEqualTo(Kind.LOST_WRITE);
+                    assertThat(violation.text()).contains("append " + victim.id() + " ");
+                });
     }
 
     @Property(tries = 100)
@@ -76,11 +75,10 @@ class HistoryJudgePropertyTest {
 
         // Then
         assertThat(judgement.violations())
-                .anySatisfy(
-                        violation -> {
-                            assertThat(violation.kind()).isEqualTo(Kind.STALE_READ);
-                            assertThat(violation.text()).contains("read " + victim.id() + " ");
-                        });
+                .anySatisfy(violation -> {
+                    assertThat(violation.kind()).isEqualTo(Kind.STALE_READ);
+                    assertThat(violation.text()).contains("read " + victim.id() + " ");
+                });
     }
 
     @Property(tries = 100)

@@ -35,10 +35,8 @@ public final class ArchivedWal {
     /** Returns the number of a timeline's last segment before the one that contains a position. */
     private static long lastBefore(SegmentSet segments, SegmentNames names, int timeline, Lsn end) {
         return segments.floor(names.name(timeline, Math.max(0, names.number(end) - 1)))
-                .filter(
-                        segment ->
-                                ArchivedFile.timelineOf(segment) == timeline
-                                        && names.includes(segment))
+                .filter(segment ->
+                        ArchivedFile.timelineOf(segment) == timeline && names.includes(segment))
                 .map(names::number)
                 .orElse(NONE);
     }

@@ -53,13 +53,10 @@ public record Repository(List<TakenBackup> backups, ArchivedWal wal, @Nullable S
         BackupChains chains = new BackupChains(backups);
         return backups.stream()
                 .filter(chains::isIntact)
-                .filter(
-                        backup ->
-                                chains.chainOf(backup).stream()
-                                        .allMatch(
-                                                needed ->
-                                                        history.includesPosition(
-                                                                needed.timeline(), needed.end())));
+                .filter(backup ->
+                        chains.chainOf(backup).stream()
+                                .allMatch(needed ->
+                                        history.includesPosition(needed.timeline(), needed.end())));
     }
 
     /**

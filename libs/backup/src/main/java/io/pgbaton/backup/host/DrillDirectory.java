@@ -83,11 +83,9 @@ public final class DrillDirectory implements AutoCloseable {
         try (Stream<Path> directories = Files.list(parent)) {
             marks =
                     directories
-                            .filter(
-                                    directory ->
-                                            String.valueOf(directory.getFileName())
-                                                            .startsWith(PREFIX)
-                                                    && !IN_USE.contains(directory))
+                            .filter(directory ->
+                                    String.valueOf(directory.getFileName()).startsWith(PREFIX)
+                                            && !IN_USE.contains(directory))
                             .map(directory -> directory.resolve(MARK))
                             .toList();
         }

@@ -185,14 +185,13 @@ public record RestoreDirectories(Path data) {
                 files.filter(file -> !file.equals(directory) && Files.isSymbolicLink(file))
                         .filter(link -> own.stream().noneMatch(resolveLinks(link)::startsWith))
                         .findFirst()
-                        .ifPresent(
-                                link -> {
-                                    throw new BackupException(
-                                            link
-                                                    + " is a symbolic link that points outside the restored copy, to "
-                                                    + resolveLinks(link)
-                                                    + "; remove the link, or choose another directory");
-                                });
+                        .ifPresent(link -> {
+                            throw new BackupException(
+                                    link
+                                            + " is a symbolic link that points outside the restored copy, to "
+                                            + resolveLinks(link)
+                                            + "; remove the link, or choose another directory");
+                        });
             } catch (IOException e) {
                 throw new BackupException("cannot read " + directory + ": " + e.getMessage(), e);
             }

@@ -73,12 +73,11 @@ public record ServerPrograms(@Nullable Path directory) {
                 .filter(line -> line.startsWith("Bytes per WAL segment:"))
                 .map(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new BackupException(
-                                        "the control file of "
-                                                + data
-                                                + " cannot be read: "
-                                                + ended.output().strip()));
+                .orElseThrow(() ->
+                        new BackupException(
+                                "the control file of "
+                                        + data
+                                        + " cannot be read: "
+                                        + ended.output().strip()));
     }
 }

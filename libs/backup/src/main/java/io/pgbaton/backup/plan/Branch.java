@@ -77,11 +77,10 @@ record Branch(TimelineHistory line, int first, Instant began) {
     private static boolean endedWithoutTarget(String history, int timeline) {
         return history.lines()
                 .map(line -> line.strip().split("\\s+", 3))
-                .anyMatch(
-                        parts ->
-                                parts.length == 3
-                                        && parts[0].equals(Integer.toString(timeline))
-                                        && parts[2].equals(NO_TARGET));
+                .anyMatch(parts ->
+                        parts.length == 3
+                                && parts[0].equals(Integer.toString(timeline))
+                                && parts[2].equals(NO_TARGET));
     }
 
     /**

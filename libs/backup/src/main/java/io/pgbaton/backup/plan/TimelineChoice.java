@@ -52,15 +52,14 @@ record TimelineChoice(RepositoryContents contents, RecoveryTarget target, Runnin
         branches.stream()
                 .filter(other -> mayAlsoHaveTarget(other, branch))
                 .findFirst()
-                .ifPresent(
-                        other -> {
-                            throw new UnreachableTarget(
-                                    "%s may be on timeline %d, or on timeline %d, which a restore abandoned; choose one with --timeline"
-                                            .formatted(
-                                                    target.describe(),
-                                                    branch.timeline(),
-                                                    other.timeline()));
-                        });
+                .ifPresent(other -> {
+                    throw new UnreachableTarget(
+                            "%s may be on timeline %d, or on timeline %d, which a restore abandoned; choose one with --timeline"
+                                    .formatted(
+                                            target.describe(),
+                                            branch.timeline(),
+                                            other.timeline()));
+                });
         return branch;
     }
 
@@ -101,18 +100,17 @@ record TimelineChoice(RepositoryContents contents, RecoveryTarget target, Runnin
         contents.archive()
                 .timelines()
                 .headMap(branch.timeline())
-                .forEach(
-                        (earlier, period) -> {
-                            if (period.last().isAfter(own.last().plus(OVERLAP))) {
-                                throw new UnreachableTarget(
-                                        "timeline %d was last archived at %s, but the older timeline %d at %s, so two clusters may have used this repository; choose one with --timeline"
-                                                .formatted(
-                                                        branch.timeline(),
-                                                        own.last(),
-                                                        earlier,
-                                                        period.last()));
-                            }
-                        });
+                .forEach((earlier, period) -> {
+                    if (period.last().isAfter(own.last().plus(OVERLAP))) {
+                        throw new UnreachableTarget(
+                                "timeline %d was last archived at %s, but the older timeline %d at %s, so two clusters may have used this repository; choose one with --timeline"
+                                        .formatted(
+                                                branch.timeline(),
+                                                own.last(),
+                                                earlier,
+                                                period.last()));
+                    }
+                });
     }
 
     /** After a restore, PostgreSQL assigns the discarded LSNs and transaction IDs again. */

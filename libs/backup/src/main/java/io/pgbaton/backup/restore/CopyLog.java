@@ -35,15 +35,11 @@ record CopyLog(Path data) {
 
     /** Returns the commit time of the last replayed transaction, or empty if none was replayed. */
     Optional<Instant> lastReplayedCommitTime() {
-        return read(
-                lines ->
-                        lines.map(NEWEST::matcher)
-                                .filter(Matcher::find)
-                                .map(
-                                        time ->
-                                                Instant.parse(
-                                                        time.group(1) + "T" + time.group(2) + "Z"))
-                                .reduce((first, last) -> last));
+        return read(lines ->
+                lines.map(NEWEST::matcher)
+                        .filter(Matcher::find)
+                        .map(time -> Instant.parse(time.group(1) + "T" + time.group(2) + "Z"))
+                        .reduce((first, last) -> last));
     }
 
     /** Returns the first FATAL or PANIC message, or the log's last line if there is none. */

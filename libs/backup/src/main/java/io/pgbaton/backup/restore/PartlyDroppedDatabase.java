@@ -32,7 +32,8 @@ final class PartlyDroppedDatabase extends BackupException {
             """
             select datname from pg_database
              where datconnlimit = -2
-               and (xmax::text = '0' or age(xmax) <= current_setting('max_connections')::int)""";
+               and (xmax::text = '0' or age(xmax) <= current_setting('max_connections')::int)\
+            """;
 
     private static final int NO_LIMIT = -1;
     private static final int INVALID_DATABASE_LIMIT = -2;

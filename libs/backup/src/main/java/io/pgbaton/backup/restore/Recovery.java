@@ -207,14 +207,13 @@ record Recovery(Restore restore, BackupTool tool, Path data) {
         String[] state =
                 server.tryQuery(control, "postgres", STATE)
                         .or(() -> server.tryQuery(CopyOwner.NAME, "postgres", STATE))
-                        .orElseThrow(
-                                () ->
-                                        new BackupException(
-                                                "the restored copy accepts neither role %s nor role %s; see %s"
-                                                        .formatted(
-                                                                control,
-                                                                CopyOwner.NAME,
-                                                                data.resolve(CopyLog.NAME))))
+                        .orElseThrow(() ->
+                                new BackupException(
+                                        "the restored copy accepts neither role %s nor role %s; see %s"
+                                                .formatted(
+                                                        control,
+                                                        CopyOwner.NAME,
+                                                        data.resolve(CopyLog.NAME))))
                         .split("\t", -1);
         return new Restored(
                 data,
@@ -267,11 +266,10 @@ record Recovery(Restore restore, BackupTool tool, Path data) {
                 gap
                         + new CopyLog(data)
                                 .lastReplayedCommitTime()
-                                .map(
-                                        last ->
-                                                "; to recover to the latest time before that point: pgbaton restore --time "
-                                                        + last.minus(1, ChronoUnit.MICROS)
-                                                                .truncatedTo(ChronoUnit.MILLIS))
+                                .map(last ->
+                                        "; to recover to the latest time before that point: pgbaton restore --time "
+                                                + last.minus(1, ChronoUnit.MICROS)
+                                                        .truncatedTo(ChronoUnit.MILLIS))
                                 .orElse("; take a backup: pgbaton backup now"));
     }
 

@@ -131,14 +131,12 @@ public record Restore(
                 sources.stream()
                         .mapToInt(source -> source.plan().timeline())
                         .max()
-                        .orElseThrow(
-                                () ->
-                                        failures.stream()
-                                                .min(
-                                                        Comparator.comparing(
-                                                                UnreachableTarget.class
-                                                                        ::isInstance))
-                                                .orElseThrow());
+                        .orElseThrow(() ->
+                                failures.stream()
+                                        .min(
+                                                Comparator.comparing(
+                                                        UnreachableTarget.class::isInstance))
+                                        .orElseThrow());
         for (Source source : List.copyOf(sources)) {
             if (source.plan().timeline() < timeline) {
                 sources.remove(source);

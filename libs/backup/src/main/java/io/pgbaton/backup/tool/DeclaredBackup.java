@@ -31,12 +31,11 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
         ClusterSpec spec =
                 DeclaredFile.of(store, cluster)
                         .read()
-                        .orElseThrow(
-                                () ->
-                                        new BackupException(
-                                                "no cluster file has been applied for cluster "
-                                                        + cluster
-                                                        + "; run pgbaton apply"));
+                        .orElseThrow(() ->
+                                new BackupException(
+                                        "no cluster file has been applied for cluster "
+                                                + cluster
+                                                + "; run pgbaton apply"));
         Backup backup = spec.backup();
         if (backup == null) {
             throw new BackupException(
@@ -71,10 +70,9 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
                 .map(Versioned::value)
                 .filter(MajorUpgrade::moved)
                 .map(upgrade -> ClusterSpecReader.readStored(upgrade.file()))
-                .flatMap(
-                        spec ->
-                                Optional.ofNullable(spec.backup())
-                                        .map(backup -> new DeclaredBackup(spec, backup)));
+                .flatMap(spec ->
+                        Optional.ofNullable(spec.backup())
+                                .map(backup -> new DeclaredBackup(spec, backup)));
     }
 
     /**

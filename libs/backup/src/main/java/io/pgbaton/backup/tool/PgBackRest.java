@@ -167,11 +167,8 @@ final class PgBackRest implements BackupTool {
     @Override
     public void listArchive(Consumer<ArchivedFile> each) {
         currentDatabase()
-                .ifPresent(
-                        database ->
-                                listArchive(
-                                        "archive/" + backup.stanza() + "/" + database.archive(),
-                                        each));
+                .ifPresent(database ->
+                        listArchive("archive/" + backup.stanza() + "/" + database.archive(), each));
     }
 
     private void listArchive(String directory, Consumer<ArchivedFile> each) {

@@ -125,12 +125,11 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
      */
     Map<String, String> environment() {
         Map<String, String> settings = new TreeMap<>();
-        ours.forEach(
-                (name, value) -> {
-                    if (INHERITED.matcher(name + "=").matches()) {
-                        settings.put(name, value);
-                    }
-                });
+        ours.forEach((name, value) -> {
+            if (INHERITED.matcher(name + "=").matches()) {
+                settings.put(name, value);
+            }
+        });
         return settings;
     }
 
@@ -194,16 +193,15 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
         for (String section : List.of("global", "global:backup", stanza, stanza + ":backup")) {
             options.putAll(sections.getOrDefault(section, Map.of()));
         }
-        ours.forEach(
-                (name, value) -> {
-                    if (name.startsWith(FIRST_SERVER_HERE)) {
-                        options.put(
-                                name.substring(FIRST_SERVER_HERE.length())
-                                        .toLowerCase(Locale.ROOT)
-                                        .replace('_', '-'),
-                                value);
-                    }
-                });
+        ours.forEach((name, value) -> {
+            if (name.startsWith(FIRST_SERVER_HERE)) {
+                options.put(
+                        name.substring(FIRST_SERVER_HERE.length())
+                                .toLowerCase(Locale.ROOT)
+                                .replace('_', '-'),
+                        value);
+            }
+        });
         return options;
     }
 

@@ -69,10 +69,8 @@ final class WalGOutput {
                 .filter(line -> line.startsWith("[") || line.startsWith("{"))
                 .findFirst()
                 .map(line -> Json.read(line, JsonNode.class))
-                .orElseThrow(
-                        () ->
-                                new BackupException(
-                                        "unexpected output from WAL-G: " + printed.strip()));
+                .orElseThrow(() ->
+                        new BackupException("unexpected output from WAL-G: " + printed.strip()));
     }
 
     private static TakenBackup backup(JsonNode backup) {

@@ -80,29 +80,24 @@ class RestorePlanPropertyTest {
         SimulatedCluster cluster = after(history);
 
         cluster.seen()
-                .forEach(
-                        (committed, data) -> {
-                            // When
-                            Instant time = committed.plusSeconds(1);
-                            Optional<RestorePlan> plan =
-                                    plan(cluster, RecoveryTarget.at(time), asker);
+                .forEach((committed, data) -> {
+                    // When
+                    Instant time = committed.plusSeconds(1);
+                    Optional<RestorePlan> plan = plan(cluster, RecoveryTarget.at(time), asker);
 
-                            // Then
-                            assertThat(plan.map(made -> made.backup().label()))
-                                    .as("the backup for %s", time)
-                                    .isEqualTo(cluster.newestBackupOf(data, time));
-                            // PostgreSQL needs a later commit to stop at.
-                            Optional<List<Commit>> expected =
-                                    Optional.of(data)
-                                            .filter(
-                                                    _ ->
-                                                            plan.isPresent()
-                                                                    && isContinued(
-                                                                            cluster, committed));
-                            assertThat(plan.flatMap(cluster::recover))
-                                    .as("the data of %s", time)
-                                    .isEqualTo(expected);
-                        });
+                    // Then
+                    assertThat(plan.map(made -> made.backup().label()))
+                            .as("the backup for %s", time)
+                            .isEqualTo(cluster.newestBackupOf(data, time));
+                    // PostgreSQL needs a later commit to stop at.
+                    Optional<List<Commit>> expected =
+                            Optional.of(data)
+                                    .filter(_ ->
+                                            plan.isPresent() && isContinued(cluster, committed));
+                    assertThat(plan.flatMap(cluster::recover))
+                            .as("the data of %s", time)
+                            .isEqualTo(expected);
+                });
     }
 
     @Property
@@ -123,11 +118,8 @@ class RestorePlanPropertyTest {
                                 plan(cluster, target, asker).flatMap(cluster::recover);
 
                         // Then
-                        data.ifPresent(
-                                restored ->
-                                        assertThat(restored)
-                                                .as(target.describe())
-                                                .isEqualTo(before));
+                        data.ifPresent(restored ->
+                                assertThat(restored).as(target.describe()).isEqualTo(before));
                         assertThat(data.isPresent() || cluster.restores() > 0)
                                 .as(target.describe())
                                 .isTrue();
@@ -164,10 +156,8 @@ class RestorePlanPropertyTest {
                 case RESTORE -> {
                     List<List<Commit>> possible =
                             cluster.seen().values().stream()
-                                    .filter(
-                                            data ->
-                                                    cluster.newestBackupOf(data, Instant.MAX)
-                                                            .isPresent())
+                                    .filter(data ->
+                                            cluster.newestBackupOf(data, Instant.MAX).isPresent())
                                     .toList();
                     cluster.restore(possible.get(step.number() % possible.size()));
                 }

@@ -40,12 +40,11 @@ class RestorePlanTest {
 
     @Test
     void shouldNotSkipATimelineThatWasNeverArchived() {
-        assertThatThrownBy(
-                        () ->
-                                RestorePlan.of(
-                                        cluster.repository(),
-                                        RecoveryTarget.LATEST,
-                                        new RunningCluster(2, null)))
+        assertThatThrownBy(() ->
+                        RestorePlan.of(
+                                cluster.repository(),
+                                RecoveryTarget.LATEST,
+                                new RunningCluster(2, null)))
                 .isInstanceOf(UnreachableTarget.class)
                 .hasMessageContaining("timeline 2 is not in the repository")
                 .hasMessageContaining("--timeline 1");
@@ -53,12 +52,11 @@ class RestorePlanTest {
 
     @Test
     void shouldRefuseATimelineThatTheRepositoryLacks() {
-        assertThatThrownBy(
-                        () ->
-                                RestorePlan.of(
-                                        cluster.repository(),
-                                        RecoveryTarget.LATEST.onTimeline(4),
-                                        RunningCluster.NONE))
+        assertThatThrownBy(() ->
+                        RestorePlan.of(
+                                cluster.repository(),
+                                RecoveryTarget.LATEST.onTimeline(4),
+                                RunningCluster.NONE))
                 .hasMessage("the repository has no timeline 4; its newest is 1");
     }
 
@@ -70,10 +68,8 @@ class RestorePlanTest {
         repository.archive().add(new ArchivedFile(MemoryArchive.segment(1, 9), "", NEXT_DAY));
 
         // When, Then
-        assertThatThrownBy(
-                        () ->
-                                RestorePlan.of(
-                                        repository, RecoveryTarget.LATEST, RunningCluster.NONE))
+        assertThatThrownBy(() ->
+                        RestorePlan.of(repository, RecoveryTarget.LATEST, RunningCluster.NONE))
                 .isInstanceOf(UnreachableTarget.class)
                 .hasMessageContaining("two clusters may have used this repository");
     }

@@ -114,11 +114,10 @@ final class SimulatedCluster {
             TakenBackup oldest = backups.getFirst();
             String first =
                     MemoryArchive.segment(oldest.timeline(), oldest.start().bytes() / SEGMENT);
-            archive.removeIf(
-                    file ->
-                            file.isHistory()
-                                    ? ArchivedFile.timelineOf(file.name()) < oldest.timeline()
-                                    : file.name().compareTo(first) < 0);
+            archive.removeIf(file ->
+                    file.isHistory()
+                            ? ArchivedFile.timelineOf(file.name()) < oldest.timeline()
+                            : file.name().compareTo(first) < 0);
         }
     }
 

@@ -161,7 +161,8 @@ class PgBackRestErrorsTest {
                 content-length: 274
                 *** Response Content ***:
                 <?xml version="1.0" encoding="UTF-8"?>
-                <Error><Code>InvalidAccessKeyId</Code><Message>The access key ID you provided does not exist in our records.</Message><Resource>/backups/</Resource><RequestId>18F3D0858C5DD3E12934F011</RequestId><BucketName>backups</BucketName></Error>""";
+                <Error><Code>InvalidAccessKeyId</Code><Message>The access key ID you provided does not exist in our records.</Message><Resource>/backups/</Resource><RequestId>18F3D0858C5DD3E12934F011</RequestId><BucketName>backups</BucketName></Error>\
+                """;
 
         // Then
         assertThat(PgBackRestErrors.explainError(error))

@@ -148,10 +148,9 @@ class PgBackRestOutputTest {
     /** pgBackRest exits with 0 even if the repository is unreachable. */
     @Test
     void shouldReportAnUnreachableRepository() {
-        assertThatThrownBy(
-                        () ->
-                                PgBackRestOutput.backups(
-                                        STANZA.formatted("", 99, "[FileOpenError] no route")))
+        assertThatThrownBy(() ->
+                        PgBackRestOutput.backups(
+                                STANZA.formatted("", 99, "[FileOpenError] no route")))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("[FileOpenError] no route");
     }

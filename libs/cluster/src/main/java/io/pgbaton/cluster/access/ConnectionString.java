@@ -71,12 +71,11 @@ public record ConnectionString(
                                     "servicefile", environment.getOrDefault("PGSERVICEFILE", "")),
                             environment.getOrDefault("PGSYSCONFDIR", ""),
                             home)
-                    .forEach(
-                            (keyword, value) -> {
-                                if (!value.isEmpty() || namesServer(keyword)) {
-                                    keywords.putIfAbsent(keyword, value);
-                                }
-                            });
+                    .forEach((keyword, value) -> {
+                        if (!value.isEmpty() || namesServer(keyword)) {
+                            keywords.putIfAbsent(keyword, value);
+                        }
+                    });
         }
         LibpqKeywords.addDefaults(keywords, environment);
         keywords.values().removeIf(String::isEmpty);
@@ -199,9 +198,8 @@ public record ConnectionString(
      */
     public String hostName(NodeAddress server) {
         return servers.stream()
-                .filter(
-                        named ->
-                                named.host().equals(server.host()) && named.port() == server.port())
+                .filter(named ->
+                        named.host().equals(server.host()) && named.port() == server.port())
                 .flatMap(named -> Optional.ofNullable(hostNames.get(named)).stream())
                 .findFirst()
                 .orElse(server.host());

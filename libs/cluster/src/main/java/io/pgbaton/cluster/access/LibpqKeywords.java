@@ -129,15 +129,14 @@ final class LibpqKeywords {
         if (environment.getOrDefault("PGREQUIRESSL", "").startsWith("1")) {
             keywords.putIfAbsent("sslmode", "require");
         }
-        LIMITED.forEach(
-                (keyword, limited) -> {
-                    String source = keywords.containsKey(keyword) ? keyword : limited.variable();
-                    addDefault(keywords, keyword, environment, limited.variable());
-                    String value = keywords.getOrDefault(keyword, "");
-                    if (!value.isEmpty() && !value.matches(limited.supported())) {
-                        throw new IllegalArgumentException(source + ": " + limited.refusal());
-                    }
-                });
+        LIMITED.forEach((keyword, limited) -> {
+            String source = keywords.containsKey(keyword) ? keyword : limited.variable();
+            addDefault(keywords, keyword, environment, limited.variable());
+            String value = keywords.getOrDefault(keyword, "");
+            if (!value.isEmpty() && !value.matches(limited.supported())) {
+                throw new IllegalArgumentException(source + ": " + limited.refusal());
+            }
+        });
     }
 
     private static void addDefault(

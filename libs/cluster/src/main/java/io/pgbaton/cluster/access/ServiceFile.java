@@ -54,17 +54,14 @@ final class ServiceFile {
                 .filter(Files::exists)
                 .flatMap(file -> section(file, service).stream())
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "service \"%s\" is not defined in %s; correct its name, or set PGSERVICEFILE"
-                                                .formatted(
-                                                        service,
-                                                        files.stream()
-                                                                .map(Path::toString)
-                                                                .collect(
-                                                                        Collectors.joining(
-                                                                                " or ")))));
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "service \"%s\" is not defined in %s; correct its name, or set PGSERVICEFILE"
+                                        .formatted(
+                                                service,
+                                                files.stream()
+                                                        .map(Path::toString)
+                                                        .collect(Collectors.joining(" or ")))));
     }
 
     private static Optional<Map<String, String>> section(Path file, String service) {

@@ -44,10 +44,9 @@ public final class UnixSockets {
     static String defaultDirectory(int port) {
         return DEFAULTS.stream()
                 .filter(directory -> Files.exists(file(directory, port)))
-                .filter(
-                        directory ->
-                                !directory.equals(BUILT_FROM_SOURCE)
-                                        || hasTrustedOwner(file(directory, port)))
+                .filter(directory ->
+                        !directory.equals(BUILT_FROM_SOURCE)
+                                || hasTrustedOwner(file(directory, port)))
                 .findFirst()
                 .orElse(PACKAGED);
     }

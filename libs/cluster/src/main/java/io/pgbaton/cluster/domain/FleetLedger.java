@@ -69,10 +69,9 @@ public record FleetLedger(List<Entry> begun) {
     public FleetLedger withFailover(Entry added, Duration window) {
         List<Entry> next = new ArrayList<>();
         begun.stream()
-                .filter(
-                        entry ->
-                                !entry.cluster().equals(added.cluster())
-                                        && within(entry, added.at(), window))
+                .filter(entry ->
+                        !entry.cluster().equals(added.cluster())
+                                && within(entry, added.at(), window))
                 .forEach(next::add);
         next.add(added);
         next.sort(Comparator.comparing(Entry::cluster));

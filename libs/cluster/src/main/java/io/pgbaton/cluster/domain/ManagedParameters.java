@@ -49,16 +49,15 @@ public record ManagedParameters(SortedMap<String, Entry> entries, boolean unfini
      */
     public SortedMap<String, String> rejections(String node, Map<String, String> declared) {
         SortedMap<String, String> messages = new TreeMap<>();
-        entries.forEach(
-                (name, entry) -> {
-                    String value = declared.get(name);
-                    if (value != null && value.equals(entry.value()) && entry.error() != null) {
-                        messages.put(
-                                name,
-                                "%s = %s kept %s from starting and was rolled back (%s); change it in spec.parameters"
-                                        .formatted(name, value, node, entry.error()));
-                    }
-                });
+        entries.forEach((name, entry) -> {
+            String value = declared.get(name);
+            if (value != null && value.equals(entry.value()) && entry.error() != null) {
+                messages.put(
+                        name,
+                        "%s = %s kept %s from starting and was rolled back (%s); change it in spec.parameters"
+                                .formatted(name, value, node, entry.error()));
+            }
+        });
         return messages;
     }
 }

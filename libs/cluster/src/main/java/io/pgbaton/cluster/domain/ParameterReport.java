@@ -36,18 +36,14 @@ public record ParameterReport(SortedMap<String, String> declared, List<Node> nod
         return nodes.stream()
                 .flatMap(node -> node.drift().values().stream())
                 .distinct()
-                .map(
-                        message ->
-                                "drift on %s: %s"
-                                        .formatted(
-                                                names(
-                                                        nodes.stream()
-                                                                .filter(
-                                                                        n ->
-                                                                                n.drift()
-                                                                                        .containsValue(
-                                                                                                message))),
-                                                message))
+                .map(message ->
+                        "drift on %s: %s"
+                                .formatted(
+                                        names(
+                                                nodes.stream()
+                                                        .filter(n ->
+                                                                n.drift().containsValue(message))),
+                                        message))
                 .toList();
     }
 
@@ -58,25 +54,20 @@ public record ParameterReport(SortedMap<String, String> declared, List<Node> nod
                         .map(Node::pendingRestart)
                         .filter(names -> !names.isEmpty())
                         .distinct()
-                        .map(
-                                names ->
-                                        "restart pending on %s: %s; run pgbaton restart"
-                                                .formatted(
-                                                        names(
-                                                                nodes.stream()
-                                                                        .filter(
-                                                                                n ->
-                                                                                        n.pendingRestart()
-                                                                                                .equals(
-                                                                                                        names))),
-                                                        String.join(", ", names)));
+                        .map(names ->
+                                "restart pending on %s: %s; run pgbaton restart"
+                                        .formatted(
+                                                names(
+                                                        nodes.stream()
+                                                                .filter(n ->
+                                                                        n.pendingRestart()
+                                                                                .equals(names))),
+                                                String.join(", ", names)));
         Stream<String> unknown =
                 nodes.stream()
                         .filter(node -> node.unknown() != null)
-                        .map(
-                                node ->
-                                        "not checked on %s: %s"
-                                                .formatted(node.node(), node.unknown()));
+                        .map(node ->
+                                "not checked on %s: %s".formatted(node.node(), node.unknown()));
         return Stream.of(driftLines().stream(), pending, unknown).flatMap(lines -> lines).toList();
     }
 

@@ -28,11 +28,10 @@ public record SynchronousNames(int needed, List<String> names) {
         List<String> names =
                 NAME.matcher(hasCount ? counted.group(2) : setting)
                         .results()
-                        .map(
-                                name ->
-                                        name.group(1) == null
-                                                ? name.group(2)
-                                                : name.group(1).replace("\"\"", "\""))
+                        .map(name ->
+                                name.group(1) == null
+                                        ? name.group(2)
+                                        : name.group(1).replace("\"\"", "\""))
                         .toList();
         return new SynchronousNames(
                 hasCount ? Integer.parseInt(counted.group(1)) : Math.min(1, names.size()), names);

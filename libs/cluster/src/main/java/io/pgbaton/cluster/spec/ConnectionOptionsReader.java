@@ -18,18 +18,14 @@ final class ConnectionOptionsReader {
                     Arrays.stream(Mode.values())
                             .filter(mode -> mode.toString().equals(scalar.getValue()))
                             .findFirst()
-                            .orElseThrow(
-                                    () ->
-                                            new ScalarReader.Refused(
-                                                    "\""
-                                                            + ScalarReader.abbreviate(
-                                                                    scalar.getValue())
-                                                            + "\" is unknown; use "
-                                                            + Arrays.stream(Mode.values())
-                                                                    .map(Mode::toString)
-                                                                    .collect(
-                                                                            Collectors.joining(
-                                                                                    " or "))));
+                            .orElseThrow(() ->
+                                    new ScalarReader.Refused(
+                                            "\""
+                                                    + ScalarReader.abbreviate(scalar.getValue())
+                                                    + "\" is unknown; use "
+                                                    + Arrays.stream(Mode.values())
+                                                            .map(Mode::toString)
+                                                            .collect(Collectors.joining(" or "))));
 
     /**
      * The connection parameters that may be set for standbys in addition to those that pgbaton

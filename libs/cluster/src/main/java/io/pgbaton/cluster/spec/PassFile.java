@@ -43,11 +43,9 @@ public final class PassFile {
                     .map(PassFile::fields)
                     .filter(fields -> fields.size() > PASSWORD)
                     .filter(fields -> List.of(user, "*").contains(fields.get(USER)))
-                    .filter(
-                            fields ->
-                                    database == null
-                                            || List.of(database, "*")
-                                                    .contains(fields.get(DATABASE)))
+                    .filter(fields ->
+                            database == null
+                                    || List.of(database, "*").contains(fields.get(DATABASE)))
                     .filter(fields -> nodes.stream().anyMatch(node -> fits(fields, node)))
                     .map(fields -> fields.get(PASSWORD))
                     .findFirst();

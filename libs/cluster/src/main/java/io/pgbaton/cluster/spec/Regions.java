@@ -45,15 +45,13 @@ public record Regions(Map<String, String> byHost) {
      */
     public Optional<String> of(List<ClusterSpec.Node> nodes, String host, String name) {
         return Optional.ofNullable(byHost.get(host.toLowerCase(Locale.ROOT)))
-                .or(
-                        () ->
-                                nodes.stream()
-                                        .filter(
-                                                node ->
-                                                        node.host().equalsIgnoreCase(host)
-                                                                || node.name().equals(name)
-                                                                || node.region().equals(name))
-                                        .map(ClusterSpec.Node::region)
-                                        .findFirst());
+                .or(() ->
+                        nodes.stream()
+                                .filter(node ->
+                                        node.host().equalsIgnoreCase(host)
+                                                || node.name().equals(name)
+                                                || node.region().equals(name))
+                                .map(ClusterSpec.Node::region)
+                                .findFirst());
     }
 }

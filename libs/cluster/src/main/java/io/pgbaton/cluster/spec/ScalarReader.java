@@ -142,14 +142,13 @@ interface ScalarReader<T> {
             String value = scalar.getValue();
             Duration duration =
                     Quantity.duration(value)
-                            .orElseThrow(
-                                    () ->
-                                            new Refused(
-                                                    "\""
-                                                            + abbreviate(value)
-                                                            + "\" is not a duration; use an integer with a unit, for"
-                                                            + " example 100ms, 3s, 15m, 2h",
-                                                    CanonicalValue.duration(value)));
+                            .orElseThrow(() ->
+                                    new Refused(
+                                            "\""
+                                                    + abbreviate(value)
+                                                    + "\" is not a duration; use an integer with a unit, for"
+                                                    + " example 100ms, 3s, 15m, 2h",
+                                            CanonicalValue.duration(value)));
             if (duration.compareTo(least) < 0 || duration.compareTo(greatest) > 0) {
                 throw new Refused(
                         value
@@ -166,14 +165,13 @@ interface ScalarReader<T> {
     static ScalarReader<Long> size() {
         return scalar ->
                 Quantity.size(scalar.getValue())
-                        .orElseThrow(
-                                () ->
-                                        new Refused(
-                                                "\""
-                                                        + abbreviate(scalar.getValue())
-                                                        + "\" is not a size; use a number of bytes or an integer with"
-                                                        + " a unit, for example 65536, 64kB, 1MiB",
-                                                CanonicalValue.size(scalar.getValue())));
+                        .orElseThrow(() ->
+                                new Refused(
+                                        "\""
+                                                + abbreviate(scalar.getValue())
+                                                + "\" is not a size; use a number of bytes or an integer with"
+                                                + " a unit, for example 65536, 64kB, 1MiB",
+                                        CanonicalValue.size(scalar.getValue())));
     }
 
     /** Returns a reader for absolute file paths. It does not open the file. */

@@ -187,12 +187,11 @@ final class Section {
         if (problems.stored()) {
             return;
         }
-        entries.forEach(
-                (key, entry) -> {
-                    if (!known.contains(key) && !foreign.contains(key)) {
-                        problems.add(entry.line(), path(key), "unknown key; " + suggestion(key));
-                    }
-                });
+        entries.forEach((key, entry) -> {
+            if (!known.contains(key) && !foreign.contains(key)) {
+                problems.add(entry.line(), path(key), "unknown key; " + suggestion(key));
+            }
+        });
     }
 
     /**

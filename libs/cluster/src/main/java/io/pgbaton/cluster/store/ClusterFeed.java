@@ -104,11 +104,10 @@ public final class ClusterFeed implements AutoCloseable {
 
     /** Starts reading etcd in the background. Returns immediately, even if etcd is unavailable. */
     public void start() {
-        Thread.startVirtualThread(
-                () -> {
-                    Json.warmUp(ClusterParts.RECOVERY_TYPES);
-                    cache.startSyncing(RELIST_INTERVAL);
-                });
+        Thread.startVirtualThread(() -> {
+            Json.warmUp(ClusterParts.RECOVERY_TYPES);
+            cache.startSyncing(RELIST_INTERVAL);
+        });
     }
 
     /** Returns the current views by cluster name. */

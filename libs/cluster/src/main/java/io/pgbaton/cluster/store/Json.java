@@ -28,11 +28,10 @@ public final class Json {
      * adds several tenths of a second to a failover.
      */
     static void warmUp(List<Class<?>> types) {
-        types.forEach(
-                type -> {
-                    MAPPER.writerFor(type);
-                    MAPPER.readerFor(type);
-                });
+        types.forEach(type -> {
+            MAPPER.writerFor(type);
+            MAPPER.readerFor(type);
+        });
     }
 
     public static String write(Object value) {

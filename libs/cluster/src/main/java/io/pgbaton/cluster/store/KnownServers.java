@@ -49,12 +49,10 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
     public static Identities atDeclaredAddresses(ClusterSpec spec, Instant now) {
         Map<String, NodeIdentity> nodes = new TreeMap<>();
         spec.allNodes()
-                .forEach(
-                        node ->
-                                nodes.put(
-                                        node.name(),
-                                        new NodeIdentity(
-                                                node.host(), node.port(), null, "declared", now)));
+                .forEach(node ->
+                        nodes.put(
+                                node.name(),
+                                new NodeIdentity(node.host(), node.port(), null, "declared", now)));
         return new Identities(null, nodes);
     }
 
@@ -100,13 +98,11 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
         return contradiction(node, facts)
                 .or(() -> asynchronousPrimaryObjection(node, facts))
                 .or(() -> standbyAtPrimaryAddressObjection(node, facts))
-                .or(
-                        () ->
-                                other
-                                        ? Optional.of(
-                                                "it is not the server that was last identified as "
-                                                        + node)
-                                        : Optional.empty());
+                .or(() ->
+                        other
+                                ? Optional.of(
+                                        "it is not the server that was last identified as " + node)
+                                : Optional.empty());
     }
 
     /**

@@ -33,12 +33,9 @@ public class RepeatedExceptions implements Filter {
                         + List.of(thrown.getStackTrace()).hashCode();
         synchronized (loggedAt) {
             loggedAt.values()
-                    .removeIf(
-                            at ->
-                                    Duration.between(at, record.getInstant())
-                                                    .abs()
-                                                    .compareTo(REMINDER)
-                                            >= 0);
+                    .removeIf(at ->
+                            Duration.between(at, record.getInstant()).abs().compareTo(REMINDER)
+                                    >= 0);
             return loggedAt.putIfAbsent(key, record.getInstant()) == null;
         }
     }

@@ -76,10 +76,8 @@ public final class MainLoops {
         Thread.ofPlatform()
                 .name("watchdog")
                 .daemon()
-                .start(
-                        () ->
-                                Wait.repeat(
-                                        INTERVAL, () -> check(() -> Runtime.getRuntime().halt(1))));
+                .start(() ->
+                        Wait.repeat(INTERVAL, () -> check(() -> Runtime.getRuntime().halt(1))));
     }
 
     /** Checks each loop once. */

@@ -48,10 +48,8 @@ public final class RevocationLists {
         // in the file is checked too.
         Set<TrustAnchor> roots =
                 trusted.stream()
-                        .filter(
-                                ca ->
-                                        ca.getSubjectX500Principal()
-                                                .equals(ca.getIssuerX500Principal()))
+                        .filter(ca ->
+                                ca.getSubjectX500Principal().equals(ca.getIssuerX500Principal()))
                         .map(ca -> new TrustAnchor(ca, null))
                         .collect(Collectors.toSet());
         List<Object> known = new ArrayList<>(chain);

@@ -32,10 +32,9 @@ class QuorumRuleTest {
         assertThat(accepted).isNotEmpty();
         assertThat(subsets(rule).filter(rule::acknowledgedBy))
                 .isNotEmpty()
-                .allSatisfy(
-                        acknowledging ->
-                                assertThat(accepted)
-                                        .noneMatch(r -> Collections.disjoint(r, acknowledging)));
+                .allSatisfy(acknowledging ->
+                        assertThat(accepted)
+                                .noneMatch(r -> Collections.disjoint(r, acknowledging)));
     }
 
     @Property
@@ -45,13 +44,12 @@ class QuorumRuleTest {
 
         // Then
         assertThat(accepted)
-                .allSatisfy(
-                        revoked -> {
-                            SortedSet<String> left = new TreeSet<>(rule.voters());
-                            left.removeAll(revoked);
-                            assertThat(rule.acknowledgedBy(left)).isFalse();
-                            assertThat(rule.cannotAcknowledgeWithout(revoked)).isTrue();
-                        });
+                .allSatisfy(revoked -> {
+                    SortedSet<String> left = new TreeSet<>(rule.voters());
+                    left.removeAll(revoked);
+                    assertThat(rule.acknowledgedBy(left)).isFalse();
+                    assertThat(rule.cannotAcknowledgeWithout(revoked)).isTrue();
+                });
     }
 
     @Property
@@ -61,10 +59,8 @@ class QuorumRuleTest {
 
         // Then
         assertThat(accepted)
-                .allSatisfy(
-                        one ->
-                                assertThat(accepted)
-                                        .noneMatch(two -> Collections.disjoint(one, two)));
+                .allSatisfy(one ->
+                        assertThat(accepted).noneMatch(two -> Collections.disjoint(one, two)));
     }
 
     @Property
@@ -78,11 +74,10 @@ class QuorumRuleTest {
         // Then
         boolean couldMissACommit =
                 less.stream()
-                        .anyMatch(
-                                r ->
-                                        subsets(rule)
-                                                .filter(rule::acknowledgedBy)
-                                                .anyMatch(a -> Collections.disjoint(a, r)));
+                        .anyMatch(r ->
+                                subsets(rule)
+                                        .filter(rule::acknowledgedBy)
+                                        .anyMatch(a -> Collections.disjoint(a, r)));
         boolean couldMissARecovery =
                 less.stream()
                         .anyMatch(r -> less.stream().anyMatch(o -> Collections.disjoint(o, r)));
@@ -96,13 +91,12 @@ class QuorumRuleTest {
 
         // Then
         assertThat(cuts)
-                .allSatisfy(
-                        cut -> {
-                            SortedSet<String> left = new TreeSet<>(rule.voters());
-                            left.removeAll(cut);
-                            assertThat(rule.cannotAcknowledgeWithout(cut))
-                                    .isEqualTo(!rule.acknowledgedBy(left));
-                        });
+                .allSatisfy(cut -> {
+                    SortedSet<String> left = new TreeSet<>(rule.voters());
+                    left.removeAll(cut);
+                    assertThat(rule.cannotAcknowledgeWithout(cut))
+                            .isEqualTo(!rule.acknowledgedBy(left));
+                });
     }
 
     @Property
@@ -193,13 +187,8 @@ class QuorumRuleTest {
     void shouldRefuseThePrimaryAsItsOwnVoter() {
         // When, Then
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () ->
-                                new QuorumRule(
-                                        Epoch.FIRST,
-                                        "pg1",
-                                        new TreeSet<>(List.of("pg1", "pg2")),
-                                        1))
+                .isThrownBy(() ->
+                        new QuorumRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg1", "pg2")), 1))
                 .withMessageContaining("pg1");
     }
 
@@ -220,11 +209,8 @@ class QuorumRuleTest {
     Arbitrary<QuorumRule> rules() {
         return Arbitraries.integers()
                 .between(1, 7)
-                .flatMap(
-                        voters ->
-                                Arbitraries.integers()
-                                        .between(1, voters)
-                                        .map(n -> rule(voters, n)));
+                .flatMap(voters ->
+                        Arbitraries.integers().between(1, voters).map(n -> rule(voters, n)));
     }
 
     private static QuorumRule rule(int voters, int n) {
@@ -236,13 +222,12 @@ class QuorumRuleTest {
     private static java.util.stream.Stream<SortedSet<String>> subsets(QuorumRule rule) {
         List<String> voters = new ArrayList<>(rule.voters());
         return IntStream.range(0, 1 << voters.size())
-                .mapToObj(
-                        bits -> {
-                            SortedSet<String> subset = new TreeSet<>();
-                            IntStream.range(0, voters.size())
-                                    .filter(i -> (bits & 1 << i) != 0)
-                                    .forEach(i -> subset.add(voters.get(i)));
-                            return subset;
-                        });
+                .mapToObj(bits -> {
+                    SortedSet<String> subset = new TreeSet<>();
+                    IntStream.range(0, voters.size())
+                            .filter(i -> (bits & 1 << i) != 0)
+                            .forEach(i -> subset.add(voters.get(i)));
+                    return subset;
+                });
     }
 }

@@ -32,17 +32,16 @@ class EventQueueWriterTest {
         // Then
         assertThat(store.list(EventQueue.ROOT).entries())
                 .singleElement()
-                .satisfies(
-                        entry -> {
-                            assertThat(entry.path())
-                                    .startsWith("/pgbaton/event-queue/v1/orders/backup-scheduler/");
-                            assertThat(entry.json())
-                                    .isEqualTo(
-                                            """
-                            {"type":"io.pgbaton.alert.resolved","time":"2026-01-01T00:00:00Z",\
-                            "data":{"cluster":"orders","subjectName":"7","alert":"backup-failed","at":"2026-01-01T00:00:00Z"}}\
-                            """);
-                        });
+                .satisfies(entry -> {
+                    assertThat(entry.path())
+                            .startsWith("/pgbaton/event-queue/v1/orders/backup-scheduler/");
+                    assertThat(entry.json())
+                            .isEqualTo(
+                                    """
+                                    {"type":"io.pgbaton.alert.resolved","time":"2026-01-01T00:00:00Z",\
+                                    "data":{"cluster":"orders","subjectName":"7","alert":"backup-failed","at":"2026-01-01T00:00:00Z"}}\
+                                    """);
+                });
     }
 
     @Test
@@ -97,12 +96,8 @@ class EventQueueWriterTest {
     private List<Integer> queued() {
         return store.list(EventQueue.ROOT).entries().stream()
                 .sorted(Comparator.comparingLong(Store.RawEntry::createRevision))
-                .map(
-                        entry ->
-                                store.read(entry, JsonNode.class)
-                                        .value()
-                                        .at("/data/subjectName")
-                                        .asInt())
+                .map(entry ->
+                        store.read(entry, JsonNode.class).value().at("/data/subjectName").asInt())
                 .toList();
     }
 }

@@ -33,19 +33,19 @@ public final class ClusterFiles {
                             .formatted(node.formatted(i), host.formatted(i)));
         }
         return """
-                apiVersion: pgbaton.io/v1
-                kind: Cluster
-                metadata: { name: orders }
-                spec:
-                  engine: streaming
-                  nodes:
-                %s\
-                  credentials:
-                    control: { user: c, passwordFile: /nowhere/c }
-                    monitor: { user: m, passwordFile: /nowhere/m }
-                    replication: { user: r, passFile: /nowhere/r }
-                %s\
-                """
+        apiVersion: pgbaton.io/v1
+        kind: Cluster
+        metadata: { name: orders }
+        spec:
+          engine: streaming
+          nodes:
+        %s\
+          credentials:
+            control: { user: c, passwordFile: /nowhere/c }
+            monitor: { user: m, passwordFile: /nowhere/m }
+            replication: { user: r, passFile: /nowhere/r }
+        %s\
+        """
                 .formatted(nodes, more);
     }
 

@@ -35,10 +35,8 @@ class KeyReferenceTest {
         // When
         String page =
                 TABLE.matcher(Files.readString(PAGE))
-                        .replaceAll(
-                                found ->
-                                        Matcher.quoteReplacement(
-                                                found.group(1) + table(found.group(2))));
+                        .replaceAll(found ->
+                                Matcher.quoteReplacement(found.group(1) + table(found.group(2))));
 
         // Then
         GeneratedFiles.hold(PAGE, page);

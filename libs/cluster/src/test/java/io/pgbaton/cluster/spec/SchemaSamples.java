@@ -168,13 +168,12 @@ final class SchemaSamples {
     /** Returns one key of each mapping in each sample. */
     static List<Key> firstKeys() {
         return keys().stream()
-                .filter(
-                        key ->
-                                key.document()
-                                        .at(key.pointer().head())
-                                        .fieldNames()
-                                        .next()
-                                        .equals(key.name()))
+                .filter(key ->
+                        key.document()
+                                .at(key.pointer().head())
+                                .fieldNames()
+                                .next()
+                                .equals(key.name()))
                 .toList();
     }
 
@@ -192,32 +191,25 @@ final class SchemaSamples {
         List<Key> present = new ArrayList<>();
         List.of(documents).forEach(document -> collect(document, JsonPointer.empty(), present));
         ClusterSchema.keys()
-                .forEach(
-                        (path, schemas) -> {
-                            String section = path.substring(0, path.lastIndexOf('/'));
-                            if (present.stream().noneMatch(key -> key.path().equals(path))) {
-                                Key sibling =
-                                        present.stream()
-                                                .filter(key -> key.section().equals(section))
-                                                .findFirst()
-                                                .orElseThrow(
-                                                        () ->
-                                                                new AssertionError(
-                                                                        "no sample has "
-                                                                                + section));
-                                ObjectNode mapping =
-                                        (ObjectNode)
-                                                sibling.document().at(sibling.pointer().head());
-                                schemas.stream()
-                                        .filter(schema -> schema.has("default"))
-                                        .forEach(
-                                                schema ->
-                                                        mapping.set(
-                                                                path.substring(
-                                                                        section.length() + 1),
-                                                                schema.get("default")));
-                            }
-                        });
+                .forEach((path, schemas) -> {
+                    String section = path.substring(0, path.lastIndexOf('/'));
+                    if (present.stream().noneMatch(key -> key.path().equals(path))) {
+                        Key sibling =
+                                present.stream()
+                                        .filter(key -> key.section().equals(section))
+                                        .findFirst()
+                                        .orElseThrow(() ->
+                                                new AssertionError("no sample has " + section));
+                        ObjectNode mapping =
+                                (ObjectNode) sibling.document().at(sibling.pointer().head());
+                        schemas.stream()
+                                .filter(schema -> schema.has("default"))
+                                .forEach(schema ->
+                                        mapping.set(
+                                                path.substring(section.length() + 1),
+                                                schema.get("default")));
+                    }
+                });
         return List.of(documents);
     }
 

@@ -30,22 +30,19 @@ class SitesTest {
     @Test
     void I15_shouldGiveEachEpochToOneSite() {
         assertThat(LongStream.range(0, 4200).mapToObj(Epoch::new))
-                .allSatisfy(
-                        epoch -> {
-                            assertThat(A.owns(epoch)).isNotEqualTo(B.owns(epoch));
-                            for (Sites site : List.of(A, B)) {
-                                Sites other = site.equals(A) ? B : A;
-                                assertThat(site.nextEpochAfter(epoch))
-                                        .isGreaterThan(epoch)
-                                        .matches(site::owns);
-                                assertThat(site.firstEpochAboveUnseen(epoch))
-                                        .isGreaterThan(
-                                                other.owns(epoch)
-                                                        ? epoch
-                                                        : other.nextEpochAfter(epoch))
-                                        .matches(site::owns);
-                            }
-                        });
+                .allSatisfy(epoch -> {
+                    assertThat(A.owns(epoch)).isNotEqualTo(B.owns(epoch));
+                    for (Sites site : List.of(A, B)) {
+                        Sites other = site.equals(A) ? B : A;
+                        assertThat(site.nextEpochAfter(epoch))
+                                .isGreaterThan(epoch)
+                                .matches(site::owns);
+                        assertThat(site.firstEpochAboveUnseen(epoch))
+                                .isGreaterThan(
+                                        other.owns(epoch) ? epoch : other.nextEpochAfter(epoch))
+                                .matches(site::owns);
+                    }
+                });
     }
 
     @Test

@@ -145,17 +145,15 @@ class ClusterFeedTest {
         feed.refresh();
 
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(feed.view("orders").orElseThrow().spec())
-                                        .extracting(ClusterSpec::name)
-                                        .isEqualTo("v2"));
+        await().untilAsserted(() ->
+                assertThat(feed.view("orders").orElseThrow().spec())
+                        .extracting(ClusterSpec::name)
+                        .isEqualTo("v2"));
         store.put(Key.topology("orders"), topology(3));
-        await().untilAsserted(
-                        () ->
-                                assertThat(feed.view("orders").orElseThrow().topology())
-                                        .extracting(Versioned::value)
-                                        .isEqualTo(topology(3)));
+        await().untilAsserted(() ->
+                assertThat(feed.view("orders").orElseThrow().topology())
+                        .extracting(Versioned::value)
+                        .isEqualTo(topology(3)));
     }
 
     private static Topology topology(int epoch) {
@@ -239,13 +237,12 @@ class ClusterFeedTest {
         await().untilAsserted(
                         () -> assertThat(seen).extracting(ClusterView::name).contains("billing"));
         release.countDown();
-        await().untilAsserted(
-                        () ->
-                                assertThat(seen)
-                                        .filteredOn(view -> view.name().equals("orders"))
-                                        .last()
-                                        .extracting(view -> spec(view).name())
-                                        .isEqualTo("v4"));
+        await().untilAsserted(() ->
+                assertThat(seen)
+                        .filteredOn(view -> view.name().equals("orders"))
+                        .last()
+                        .extracting(view -> spec(view).name())
+                        .isEqualTo("v4"));
         assertThat(seen).filteredOn(view -> view.name().equals("orders")).hasSizeLessThan(5);
         slow.close();
     }

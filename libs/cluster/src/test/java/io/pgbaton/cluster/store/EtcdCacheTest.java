@@ -69,13 +69,12 @@ class EtcdCacheTest {
         // Given
         etcdCache.read();
         Thread writer =
-                Thread.startVirtualThread(
-                        () -> {
-                            for (int i = 0; i < 5000; i++) {
-                                store.mute(i % 3 == 0);
-                                store.put(A, String.valueOf(100_000 + i));
-                            }
-                        });
+                Thread.startVirtualThread(() -> {
+                    for (int i = 0; i < 5000; i++) {
+                        store.mute(i % 3 == 0);
+                        store.put(A, String.valueOf(100_000 + i));
+                    }
+                });
 
         // When
         while (writer.isAlive()) {

@@ -314,9 +314,8 @@ public final class EventPublisher implements AutoCloseable {
                         envelope.data().cluster(),
                         EventCodec.body(envelope));
         EventCodec.headers(envelope)
-                .forEach(
-                        (name, value) ->
-                                record.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
+                .forEach((name, value) ->
+                        record.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
         SigningKey signing = key;
         if (signing != null) {
             String signature = signing.sign(EventType.of(envelope.data()).type(), record.value());

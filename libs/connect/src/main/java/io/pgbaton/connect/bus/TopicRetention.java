@@ -50,10 +50,8 @@ final class TopicRetention {
                 EXPLICIT_SETTINGS.stream()
                         .map(current::get)
                         .filter(Objects::nonNull)
-                        .anyMatch(
-                                entry ->
-                                        entry.source()
-                                                == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
+                        .anyMatch(entry ->
+                                entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
         ConfigEntry retention = current.get(TopicConfig.RETENTION_MS_CONFIG);
         if (deliberate || retention == null || retention.value() == null) {
             return false;

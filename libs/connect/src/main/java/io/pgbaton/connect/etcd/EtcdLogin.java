@@ -48,14 +48,13 @@ final class EtcdLogin extends CallCredentials {
 
     @Override
     public void applyRequestMetadata(RequestInfo info, Executor executor, MetadataApplier call) {
-        token().whenComplete(
-                        (token, failure) -> {
-                            if (failure == null) {
-                                call.apply(token);
-                            } else {
-                                call.fail(status(failure));
-                            }
-                        });
+        token().whenComplete((token, failure) -> {
+            if (failure == null) {
+                call.apply(token);
+            } else {
+                call.fail(status(failure));
+            }
+        });
     }
 
     /**

@@ -83,11 +83,10 @@ final class EtcdMember {
                                 within(failure == null ? attemptTimeout() : SLOWEST_ANSWER))),
                 request,
                 answer);
-        return answer.future.thenApply(
-                answered -> {
-                    quorumLatency.addSample(Duration.ofNanos(System.nanoTime() - answer.asked));
-                    return answered;
-                });
+        return answer.future.thenApply(answered -> {
+            quorumLatency.addSample(Duration.ofNanos(System.nanoTime() - answer.asked));
+            return answered;
+        });
     }
 
     /**

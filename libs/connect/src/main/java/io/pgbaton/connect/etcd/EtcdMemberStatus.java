@@ -111,14 +111,13 @@ final class EtcdMemberStatus implements AutoCloseable {
         }
         Map<EtcdMember, StatusResponse> reported = new LinkedHashMap<>();
         Set<String> alarms = new HashSet<>();
-        asked.forEach(
-                (member, answer) -> {
-                    StatusResponse status = answered(answer);
-                    if (status != null) {
-                        reported.put(member, status);
-                        alarms.addAll(alarms(status));
-                    }
-                });
+        asked.forEach((member, answer) -> {
+            StatusResponse status = answered(answer);
+            if (status != null) {
+                reported.put(member, status);
+                alarms.addAll(alarms(status));
+            }
+        });
         List<StoreMember> found = new ArrayList<>();
         reported.forEach((member, status) -> found.add(condition(member, status, alarms)));
         found.addAll(unresponsiveMembers(alarms));
@@ -132,15 +131,14 @@ final class EtcdMemberStatus implements AutoCloseable {
     private static List<StoreMember> unresponsiveMembers(Set<String> alarms) {
         return alarms.stream()
                 .map(alarm -> alarm.split(" ", 2))
-                .map(
-                        alarm ->
-                                new StoreMember(
-                                        Long.toHexString(Long.parseUnsignedLong(alarm[0])),
-                                        0,
-                                        0,
-                                        false,
-                                        alarm[1].equals(NO_SPACE),
-                                        alarm[1].equals(CORRUPT)))
+                .map(alarm ->
+                        new StoreMember(
+                                Long.toHexString(Long.parseUnsignedLong(alarm[0])),
+                                0,
+                                0,
+                                false,
+                                alarm[1].equals(NO_SPACE),
+                                alarm[1].equals(CORRUPT)))
                 .toList();
     }
 
@@ -204,16 +202,15 @@ final class EtcdMemberStatus implements AutoCloseable {
                         (endpoint.tls() ? "https://" : "http://") + endpoint + "/metrics");
         http().send(metrics, request -> request, METRICS)
                 .thenApply(answer -> quota(new String(answer.body(), StandardCharsets.UTF_8)))
-                .whenComplete(
-                        (bytes, failure) -> {
-                            if (failure == null) {
-                                quotas.put(name, new Quota(bytes, now));
-                            } else {
-                                LOG.debugf(
-                                        "cannot read the storage quota of an etcd member member=%s cause=%s",
-                                        name, failure);
-                            }
-                        });
+                .whenComplete((bytes, failure) -> {
+                    if (failure == null) {
+                        quotas.put(name, new Quota(bytes, now));
+                    } else {
+                        LOG.debugf(
+                                "cannot read the storage quota of an etcd member member=%s cause=%s",
+                                name, failure);
+                    }
+                });
     }
 
     /** Returns the storage quota found in the text of etcd's metrics, or 0 if it is absent. */

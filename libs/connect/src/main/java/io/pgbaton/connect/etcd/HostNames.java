@@ -89,10 +89,9 @@ final class HostNames extends NameResolverProvider {
                     HostResolver.shared()
                             .resolve(member.host())
                             .handleAsync(this::result, Thread::startVirtualThread)
-                            .thenAccept(
-                                    found ->
-                                            args.getSynchronizationContext()
-                                                    .execute(() -> notifyListener(found)));
+                            .thenAccept(found ->
+                                    args.getSynchronizationContext()
+                                            .execute(() -> notifyListener(found)));
         }
 
         private void notifyListener(ResolutionResult found) {
@@ -111,10 +110,8 @@ final class HostNames extends NameResolverProvider {
                                             member.host() + " cannot be resolved"))
                             : StatusOr.fromValue(
                                     addresses.stream()
-                                            .map(
-                                                    found ->
-                                                            new InetSocketAddress(
-                                                                    found, member.port()))
+                                            .map(found ->
+                                                    new InetSocketAddress(found, member.port()))
                                             .map(EquivalentAddressGroup::new)
                                             .toList());
             return ResolutionResult.newBuilder().setAddressesOrError(groups).build();

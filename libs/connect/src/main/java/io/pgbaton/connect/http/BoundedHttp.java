@@ -104,21 +104,20 @@ public final class BoundedHttp implements AutoCloseable {
             Duration timeout) {
         CompletableFuture<HttpResponse<T>> answer = new CompletableFuture<>();
         uriHost(to)
-                .thenCompose(
-                        host -> {
-                            HttpRequest.Builder asked = HttpRequest.newBuilder(to.uri(host));
-                            String login = to.login();
-                            if (login != null) {
-                                asked.setHeader("Authorization", authorizationFromUrl(login));
-                            }
-                            CompletableFuture<HttpResponse<T>> sent =
-                                    http.sendAsync(
-                                            request.apply(asked).build(),
-                                            BodyHandlers.limiting(body, MAX_BODY_BYTES));
-                            // Close the connection if the exchange has not finished by itself.
-                            answer.whenComplete((_, _) -> sent.cancel(true));
-                            return sent;
-                        })
+                .thenCompose(host -> {
+                    HttpRequest.Builder asked = HttpRequest.newBuilder(to.uri(host));
+                    String login = to.login();
+                    if (login != null) {
+                        asked.setHeader("Authorization", authorizationFromUrl(login));
+                    }
+                    CompletableFuture<HttpResponse<T>> sent =
+                            http.sendAsync(
+                                    request.apply(asked).build(),
+                                    BodyHandlers.limiting(body, MAX_BODY_BYTES));
+                    // Close the connection if the exchange has not finished by itself.
+                    answer.whenComplete((_, _) -> sent.cancel(true));
+                    return sent;
+                })
                 .whenComplete((response, failure) -> end(answer, response, failure));
         return answer.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -78,10 +78,9 @@ public final class ServiceClient implements AutoCloseable {
             ServerAddress server, UnaryOperator<HttpRequest.Builder> request, Duration timeout) {
         HostResolver.shared().cacheForOutage(server.host());
         return http.send(server, builder -> request.apply(showingToken(builder)), timeout)
-                .exceptionally(
-                        failure -> {
-                            throw failed(failure);
-                        });
+                .exceptionally(failure -> {
+                    throw failed(failure);
+                });
     }
 
     private HttpRequest.Builder showingToken(HttpRequest.Builder request) {

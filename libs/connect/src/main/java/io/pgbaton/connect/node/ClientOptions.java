@@ -181,12 +181,11 @@ public record ClientOptions(
 
     private static Optional<Integer> version(ConnectionString string, String keyword) {
         return string.value(keyword)
-                .map(
-                        word ->
-                                VERSIONS.stream()
-                                        .filter(word::equalsIgnoreCase)
-                                        .findFirst()
-                                        .orElseThrow(() -> noneOf(keyword, VERSIONS)))
+                .map(word ->
+                        VERSIONS.stream()
+                                .filter(word::equalsIgnoreCase)
+                                .findFirst()
+                                .orElseThrow(() -> noneOf(keyword, VERSIONS)))
                 .map(VERSIONS::indexOf);
     }
 

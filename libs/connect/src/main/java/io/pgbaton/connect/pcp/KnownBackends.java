@@ -38,10 +38,9 @@ public record KnownBackends(
      * Returns the node that a backend refers to, or empty if it is not one of the cluster's nodes.
      */
     public Optional<Node> node(Backend backend) {
-        return found(
-                        node ->
-                                Hosts.normalizedEndpoint(node.endpoint())
-                                        .equals(Hosts.normalizedEndpoint(backend.endpoint())))
+        return found(node ->
+                        Hosts.normalizedEndpoint(node.endpoint())
+                                .equals(Hosts.normalizedEndpoint(backend.endpoint())))
                 .or(() -> found(node -> sameServer(node, backend)))
                 .or(() -> found(node -> node.name().equals(backend.application())));
     }

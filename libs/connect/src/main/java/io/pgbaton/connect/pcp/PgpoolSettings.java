@@ -82,10 +82,9 @@ public record PgpoolSettings(Map<String, String> values) {
         return backends().stream()
                 .filter(backend -> value("backend_flag" + backend.id()).contains("ALWAYS_PRIMARY"))
                 .findFirst()
-                .map(
-                        backend ->
-                                "pgpool always sends writes to %s, even after a failover; remove ALWAYS_PRIMARY from backend_flag%d and restart it"
-                                        .formatted(backend.endpoint(), backend.id()));
+                .map(backend ->
+                        "pgpool always sends writes to %s, even after a failover; remove ALWAYS_PRIMARY from backend_flag%d and restart it"
+                                .formatted(backend.endpoint(), backend.id()));
     }
 
     /** Returns the recommended changes to pgpool.conf, each with its reason. */

@@ -71,12 +71,11 @@ final class LibpqAttempt {
         SocketChannel channel = open(target);
         CompletableFuture<Boolean> inTime = new CompletableFuture<>();
         inTime.completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .thenAccept(
-                        kept -> {
-                            if (!kept) {
-                                close(channel);
-                            }
-                        });
+                .thenAccept(kept -> {
+                    if (!kept) {
+                        close(channel);
+                    }
+                });
         try {
             Session session =
                     target instanceof UnixDomainSocketAddress socket

@@ -100,11 +100,10 @@ final class MessageStream {
     void sendStartup(Map<String, String> parameters) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.writeBytes(int32(3 << 16));
-        parameters.forEach(
-                (name, value) -> {
-                    body.writeBytes(readString(name));
-                    body.writeBytes(readString(value));
-                });
+        parameters.forEach((name, value) -> {
+            body.writeBytes(readString(name));
+            body.writeBytes(readString(value));
+        });
         body.write(0);
         out.write(framed(new byte[0], body.toByteArray()));
         out.flush();

@@ -251,17 +251,13 @@ public final class PgDialer implements NodeDialer {
         CompletableFuture<Byte> answer = new CompletableFuture<>();
         Future<NetSocket> pending = pings.connect(resolve(address, timeout));
         pending.onFailure(answer::completeExceptionally)
-                .onSuccess(
-                        socket -> {
-                            socket.handler(bytes -> answer.complete(bytes.getByte(0)));
-                            socket.exceptionHandler(answer::completeExceptionally);
-                            socket.closeHandler(
-                                    v ->
-                                            answer.completeExceptionally(
-                                                    new ClosedChannelException()));
-                            socket.write(gssEncRequest.copy())
-                                    .onFailure(answer::completeExceptionally);
-                        });
+                .onSuccess(socket -> {
+                    socket.handler(bytes -> answer.complete(bytes.getByte(0)));
+                    socket.exceptionHandler(answer::completeExceptionally);
+                    socket.closeHandler(
+                            v -> answer.completeExceptionally(new ClosedChannelException()));
+                    socket.write(gssEncRequest.copy()).onFailure(answer::completeExceptionally);
+                });
         try {
             byte reported = await(address, answer, timeout, timeout);
             if (reported != 'G' && reported != 'N') {

@@ -196,11 +196,10 @@ final class PgSession implements Session {
                 .toCompletionStage()
                 .toCompletableFuture()
                 .orTimeout(CLOSE_BOUND.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(
-                        late -> {
-                            Thread.startVirtualThread(() -> closeForcibly(connection));
-                            return null;
-                        });
+                .exceptionally(late -> {
+                    Thread.startVirtualThread(() -> closeForcibly(connection));
+                    return null;
+                });
     }
 
     /**

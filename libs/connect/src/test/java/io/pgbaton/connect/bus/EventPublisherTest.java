@@ -57,11 +57,10 @@ class EventPublisherTest {
         assertThat(record.key()).isEqualTo("orders");
         assertThat(EventCodec.decode(headers, record.value()))
                 .get()
-                .satisfies(
-                        envelope -> {
-                            assertThat(envelope.source()).isEqualTo("/pgbaton/test/a");
-                            assertThat(envelope.data()).isEqualTo(event("n1"));
-                        });
+                .satisfies(envelope -> {
+                    assertThat(envelope.source()).isEqualTo("/pgbaton/test/a");
+                    assertThat(envelope.data()).isEqualTo(event("n1"));
+                });
         await().untilAsserted(() -> assertThat(publisher.published()).isEqualTo(1));
     }
 

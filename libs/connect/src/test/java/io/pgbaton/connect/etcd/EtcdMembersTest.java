@@ -95,12 +95,11 @@ class EtcdMembersTest {
 
     @Test
     void shouldNotRetryARequestThatEtcdRefused() {
-        assertThatThrownBy(
-                        () ->
-                                members.callHedged(
-                                        "x",
-                                        BUDGET,
-                                        member -> refused(Status.INVALID_ARGUMENT, "bad", true)))
+        assertThatThrownBy(() ->
+                        members.callHedged(
+                                "x",
+                                BUDGET,
+                                member -> refused(Status.INVALID_ARGUMENT, "bad", true)))
                 .isInstanceOf(CallFailed.class);
     }
 
@@ -110,14 +109,13 @@ class EtcdMembersTest {
         AtomicInteger sent = new AtomicInteger();
 
         // Then
-        assertThatThrownBy(
-                        () ->
-                                members.callAtMostOnce(
-                                        "commit",
-                                        member -> {
-                                            sent.incrementAndGet();
-                                            return failed(Status.DEADLINE_EXCEEDED, true);
-                                        }))
+        assertThatThrownBy(() ->
+                        members.callAtMostOnce(
+                                "commit",
+                                member -> {
+                                    sent.incrementAndGet();
+                                    return failed(Status.DEADLINE_EXCEEDED, true);
+                                }))
                 .isInstanceOf(StoreUnavailable.class)
                 .hasMessageContaining("may have been applied");
         assertThat(sent).hasValue(1);

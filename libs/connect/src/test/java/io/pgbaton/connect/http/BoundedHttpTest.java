@@ -81,12 +81,11 @@ class BoundedHttpTest {
     }
 
     private Throwable ask(String address, Duration timeout) {
-        return catchThrowable(
-                () ->
-                        http.send(
-                                        ServerAddress.parseHttp(address).withPath("/"),
-                                        UnaryOperator.identity(),
-                                        timeout)
-                                .get());
+        return catchThrowable(() ->
+                http.send(
+                                ServerAddress.parseHttp(address).withPath("/"),
+                                UnaryOperator.identity(),
+                                timeout)
+                        .get());
     }
 }

@@ -98,11 +98,10 @@ final class ControlSessionFixture {
     /** Returns the log, with long statements abbreviated to one word. */
     List<String> receivedStatements() {
         return log.stream()
-                .map(
-                        sql ->
-                                sql.contains("pg_try_advisory_lock")
-                                        ? "lock"
-                                        : sql.contains("'pgbaton.promised'") ? "promise" : sql)
+                .map(sql ->
+                        sql.contains("pg_try_advisory_lock")
+                                ? "lock"
+                                : sql.contains("'pgbaton.promised'") ? "promise" : sql)
                 .toList();
     }
 

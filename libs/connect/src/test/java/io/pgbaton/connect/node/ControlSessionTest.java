@@ -81,13 +81,12 @@ class ControlSessionTest {
 
         // Then
         assertThat(fixture.log.stream().filter(s -> s.contains("pg_terminate_backend")).findFirst())
-                .hasValueSatisfying(
-                        sql ->
-                                assertThat(sql)
-                                        .containsIgnoringWhitespaces(
-                                                "case when (select count(*) from others) = 0"
-                                                        + " then pg_try_advisory_lock(4242)"
-                                                        + " else false end"));
+                .hasValueSatisfying(sql ->
+                        assertThat(sql)
+                                .containsIgnoringWhitespaces(
+                                        "case when (select count(*) from others) = 0"
+                                                + " then pg_try_advisory_lock(4242)"
+                                                + " else false end"));
     }
 
     @Test
@@ -124,11 +123,9 @@ class ControlSessionTest {
     void shouldNotDialWithoutALease() {
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
-                .isThrownBy(
-                        () ->
-                                fixture.open(
-                                        Duration.ofMillis(800),
-                                        ControlSessionFixture.failingAfter(0)));
+                .isThrownBy(() ->
+                        fixture.open(
+                                Duration.ofMillis(800), ControlSessionFixture.failingAfter(0)));
         assertThat(fixture.log).isEmpty();
     }
 
@@ -137,11 +134,10 @@ class ControlSessionTest {
     void shouldSendNothingMoreOnceTheLeaseIsLost(int checks, int statements) {
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
-                .isThrownBy(
-                        () ->
-                                fixture.open(
-                                        Duration.ofMillis(800),
-                                        ControlSessionFixture.failingAfter(checks)));
+                .isThrownBy(() ->
+                        fixture.open(
+                                Duration.ofMillis(800),
+                                ControlSessionFixture.failingAfter(checks)));
         assertThat(fixture.steps()).hasSize(1 + statements);
         assertThat(fixture.session.isOpen()).isFalse();
     }
@@ -159,16 +155,14 @@ class ControlSessionTest {
 
         // When, Then
         assertThatExceptionOfType(NodeException.class)
-                .isThrownBy(
-                        () ->
-                                ControlSession.open(
-                                        (address, login, timeout) -> failing,
-                                        ControlSessionFixture.PG2,
-                                        ControlSession.login(
-                                                new Role("pgbaton", Path.of("/secret"))),
-                                        ControlSessionFixture.MINE,
-                                        fixture.guard,
-                                        Duration.ofMillis(800)));
+                .isThrownBy(() ->
+                        ControlSession.open(
+                                (address, login, timeout) -> failing,
+                                ControlSessionFixture.PG2,
+                                ControlSession.login(new Role("pgbaton", Path.of("/secret"))),
+                                ControlSessionFixture.MINE,
+                                fixture.guard,
+                                Duration.ofMillis(800)));
         assertThat(failing.isOpen()).isFalse();
     }
 

@@ -23,15 +23,13 @@ class LoginLimitTest {
     private final List<String> begun = new ArrayList<>();
     private final NodeDialer dialer =
             new LoginLimit(Duration.ZERO)
-                    .limiting(
-                            (address, login, timeout) -> {
-                                begun.add(address.node());
-                                if (!waiting.isEmpty()) {
-                                    connectNext();
-                                }
-                                throw new NodeException(
-                                        NodeException.Kind.REFUSED, null, "refused");
-                            });
+                    .limiting((address, login, timeout) -> {
+                        begun.add(address.node());
+                        if (!waiting.isEmpty()) {
+                            connectNext();
+                        }
+                        throw new NodeException(NodeException.Kind.REFUSED, null, "refused");
+                    });
 
     @Test
     void shouldAllowTwoLoginsToOneHost() {

@@ -120,7 +120,8 @@ class PcpTest {
         // Given
         String members =
                 """
-                {"NodeCount":2,"WatchdogNodes":[{"ID":1,"StateName":"%s"},{"ID":0,"StateName":"%s"}]}"""
+                {"NodeCount":2,"WatchdogNodes":[{"ID":1,"StateName":"%s"},{"ID":0,"StateName":"%s"}]}\
+                """
                         .formatted(own, other);
         server.loggedIn(texts('w', "CommandComplete", members));
 

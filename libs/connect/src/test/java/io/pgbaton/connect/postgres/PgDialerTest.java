@@ -143,12 +143,8 @@ class PgDialerTest {
         AtomicInteger logins = new AtomicInteger();
         Buffer wantsProof = Buffer.buffer("R").appendInt(12).appendInt(5).appendInt(1234);
         NetServer server =
-                listening(
-                        socket ->
-                                asks(
-                                        socket,
-                                        heard,
-                                        logins.getAndIncrement() == 0 ? wantsProof : IN_CLEAR));
+                listening(socket ->
+                        asks(socket, heard, logins.getAndIncrement() == 0 ? wantsProof : IN_CLEAR));
         PgDialer dialer = new PgDialer(vertx);
         // This address reaches the local machine, but the dialer does not treat it as loopback.
         NodeAddress address = new NodeAddress("pg1", "0.0.0.0", server.actualPort());
@@ -195,16 +191,15 @@ class PgDialerTest {
     /** Sends an authentication request in two parts, and disconnects when the client responds. */
     private static void asks(NetSocket socket, Buffer heard, Buffer question) {
         AtomicInteger reported = new AtomicInteger();
-        socket.handler(
-                words -> {
-                    heard.appendBuffer(words);
-                    if (reported.getAndIncrement() == 0) {
-                        socket.write(question.getBuffer(0, 3));
-                        socket.write(question.getBuffer(3, question.length()));
-                    } else {
-                        socket.close();
-                    }
-                });
+        socket.handler(words -> {
+            heard.appendBuffer(words);
+            if (reported.getAndIncrement() == 0) {
+                socket.write(question.getBuffer(0, 3));
+                socket.write(question.getBuffer(3, question.length()));
+            } else {
+                socket.close();
+            }
+        });
     }
 
     private NodeException dial(Path passwordFile) {

@@ -112,21 +112,20 @@ class PingTest {
     private CompletableFuture<byte[]> answering(int answer) {
         CompletableFuture<byte[]> heard = new CompletableFuture<>();
         Thread.ofVirtual()
-                .start(
-                        () -> {
-                            try (Socket client = server.accept()) {
-                                byte[] request = client.getInputStream().readNBytes(8);
-                                if (answer == 0) {
-                                    client.shutdownOutput();
-                                } else {
-                                    client.getOutputStream().write(answer);
-                                }
-                                assertThat(client.getInputStream().read()).isEqualTo(-1);
-                                heard.complete(request);
-                            } catch (IOException | AssertionError e) {
-                                heard.completeExceptionally(e);
-                            }
-                        });
+                .start(() -> {
+                    try (Socket client = server.accept()) {
+                        byte[] request = client.getInputStream().readNBytes(8);
+                        if (answer == 0) {
+                            client.shutdownOutput();
+                        } else {
+                            client.getOutputStream().write(answer);
+                        }
+                        assertThat(client.getInputStream().read()).isEqualTo(-1);
+                        heard.complete(request);
+                    } catch (IOException | AssertionError e) {
+                        heard.completeExceptionally(e);
+                    }
+                });
         return heard;
     }
 }

@@ -213,11 +213,10 @@ class UnfinishedLoginsTest {
 
     private void awaitSockets(int opened, int ended) {
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> {
-                            assertThat(accepted).hasSize(opened);
-                            assertThat(closed).hasValue(ended);
-                        });
+                .untilAsserted(() -> {
+                    assertThat(accepted).hasSize(opened);
+                    assertThat(closed).hasValue(ended);
+                });
     }
 
     private void accept(NetSocket socket) {

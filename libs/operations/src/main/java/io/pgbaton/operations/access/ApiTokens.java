@@ -62,17 +62,16 @@ public record ApiTokens(Store store) {
     /** Deletes a token, and returns false if there is none of that name. */
     public boolean revoke(String name, Requester requester, Instant now) {
         return store.get(key(name))
-                .filter(
-                        found ->
-                                new AuditLog(store, AuditLog.GLOBAL)
-                                        .commit(
-                                                OperationRecord.of(
-                                                        OperationType.TOKEN_REVOKE,
-                                                        requester,
-                                                        now,
-                                                        "name=" + name),
+                .filter(found ->
+                        new AuditLog(store, AuditLog.GLOBAL)
+                                .commit(
+                                        OperationRecord.of(
+                                                OperationType.TOKEN_REVOKE,
                                                 requester,
-                                                List.of(Change.delete(key(name), found))))
+                                                now,
+                                                "name=" + name),
+                                        requester,
+                                        List.of(Change.delete(key(name), found))))
                 .isPresent();
     }
 
@@ -91,13 +90,12 @@ public record ApiTokens(Store store) {
     /** Skips unreadable keys, so that one of them does not lock out the other tokens. */
     private Stream<ApiToken> stored() {
         return store.list(KEYS).entries().stream()
-                .flatMap(
-                        entry -> {
-                            try {
-                                return Stream.of(store.read(entry, ApiToken.class).value());
-                            } catch (IllegalArgumentException e) {
-                                return Stream.empty();
-                            }
-                        });
+                .flatMap(entry -> {
+                    try {
+                        return Stream.of(store.read(entry, ApiToken.class).value());
+                    } catch (IllegalArgumentException e) {
+                        return Stream.empty();
+                    }
+                });
     }
 }

@@ -40,10 +40,9 @@ public final class AdoptionPlanner {
         // A cluster with a promise was adopted before. Refusing it would leave it without failover.
         if (facts.values().stream().allMatch(f -> f.promised().equals(Promise.NONE))) {
             facts.values()
-                    .forEach(
-                            f ->
-                                    unsafeRelease(spec, f)
-                                            .ifPresent(o -> against.putIfAbsent(f.node(), o)));
+                    .forEach(f ->
+                            unsafeRelease(spec, f)
+                                    .ifPresent(o -> against.putIfAbsent(f.node(), o)));
         }
         return plan(spec, facts, against, Epoch.FIRST);
     }

@@ -50,14 +50,13 @@ public final class AdoptionSurvey {
         Map<String, String> unreachable = new ConcurrentSkipListMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (ClusterSpec.Node node : spec.nodes()) {
-                threads.execute(
-                        () -> {
-                            try {
-                                found.put(node.name(), reader.read(node));
-                            } catch (NodeException | IllegalArgumentException e) {
-                                unreachable.put(node.name(), String.valueOf(e.getMessage()));
-                            }
-                        });
+                threads.execute(() -> {
+                    try {
+                        found.put(node.name(), reader.read(node));
+                    } catch (NodeException | IllegalArgumentException e) {
+                        unreachable.put(node.name(), String.valueOf(e.getMessage()));
+                    }
+                });
             }
         }
         return new Found<>(found, unreachable);

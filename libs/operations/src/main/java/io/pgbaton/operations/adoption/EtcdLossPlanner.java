@@ -59,19 +59,16 @@ final class EtcdLossPlanner {
     private AdoptionPlan above(Epoch known) {
         Set<String> old = oldPrimaries();
         Map<String, NodeFacts> facts = new TreeMap<>();
-        records.forEach(
-                (node, r) -> {
-                    if (!old.contains(node)) {
-                        facts.put(node, r.facts());
-                        disagreement(r).ifPresent(o -> against.put(node, o));
-                    }
-                });
+        records.forEach((node, r) -> {
+            if (!old.contains(node)) {
+                facts.put(node, r.facts());
+                disagreement(r).ifPresent(o -> against.put(node, o));
+            }
+        });
         records.values().stream()
                 .filter(r -> !r.facts().inRecovery() && !old.contains(r.facts().node()))
-                .forEach(
-                        r ->
-                                successorObjection(r)
-                                        .ifPresent(o -> against.put(r.facts().node(), o)));
+                .forEach(r ->
+                        successorObjection(r).ifPresent(o -> against.put(r.facts().node(), o)));
         ClusterSpec others =
                 spec.withNodes(spec.nodes().stream().filter(n -> !old.contains(n.name())).toList());
         return AdoptionPlanner.plan(others, facts, against, spec.epochAfter(highest(known)));

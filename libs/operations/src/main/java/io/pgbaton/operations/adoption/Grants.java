@@ -117,11 +117,8 @@ public final class Grants {
         // Without this grant, a switchover only omits its checkpoints.
         Grant checkpoint = parse("grant pg_checkpoint to ${control}", credentials).getFirst();
         return all(credentials).stream()
-                .filter(
-                        grant ->
-                                !isFurther(grant)
-                                        && !isOptional(grant)
-                                        && !grant.equals(checkpoint))
+                .filter(grant ->
+                        !isFurther(grant) && !isOptional(grant) && !grant.equals(checkpoint))
                 .toList();
     }
 
@@ -140,10 +137,9 @@ public final class Grants {
         String control = quoted(credentials.control().user());
         return of(credentials).stream()
                 .map(Grant::statement)
-                .filter(
-                        s ->
-                                s.endsWith(" to " + control)
-                                        || s.equals("alter role " + control + " replication"))
+                .filter(s ->
+                        s.endsWith(" to " + control)
+                                || s.equals("alter role " + control + " replication"))
                 .filter(s -> !s.contains("pgbaton.restore_command") && !s.contains("reserved"))
                 .toList();
     }

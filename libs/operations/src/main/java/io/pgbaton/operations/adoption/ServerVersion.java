@@ -79,10 +79,9 @@ public record ServerVersion(int number) {
      */
     public Optional<String> synchronousCommitDefect() {
         return synchronousCommitFix()
-                .map(
-                        fix ->
-                                "runs PostgreSQL %s, which can acknowledge commits without a standby just after startup, so a failover can lose them: update it to %s or later"
-                                        .formatted(this, fix));
+                .map(fix ->
+                        "runs PostgreSQL %s, which can acknowledge commits without a standby just after startup, so a failover can lose them: update it to %s or later"
+                                .formatted(this, fix));
     }
 
     @Override

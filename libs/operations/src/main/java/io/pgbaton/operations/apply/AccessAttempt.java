@@ -61,12 +61,10 @@ interface AccessAttempt {
         return dialer -> {
             String query =
                     Grants.of(spec.credentials()).stream()
-                            .map(
-                                    grant ->
-                                            "case when not %s then %s end"
-                                                    .formatted(
-                                                            grant.check(),
-                                                            Sql.literal(grant.statement())))
+                            .map(grant ->
+                                    "case when not %s then %s end"
+                                            .formatted(
+                                                    grant.check(), Sql.literal(grant.statement())))
                             .collect(Collectors.joining(", ", "select coalesce(", ")"));
             Login login = Login.readOnly(spec.credentials().control(), ControlSession.DATABASE);
             try (Session session = dialer.connect(primary, login, ServerCheck.TIMEOUT)) {

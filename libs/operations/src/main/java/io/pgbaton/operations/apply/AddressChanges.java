@@ -23,16 +23,14 @@ final class AddressChanges {
                         node -> owners.put(Hosts.normalizedEndpoint(node.endpoint()), node.name()));
         return next.nodes().stream()
                 .filter(node -> taken(owners, node, next))
-                .map(
-                        node ->
-                                "%s would move to %s, which is currently the address of %s; move one node at a time, and"
-                                                .formatted(
-                                                        node.name(),
-                                                        node.endpoint(),
-                                                        owners.get(
-                                                                Hosts.normalizedEndpoint(
-                                                                        node.endpoint())))
-                                        + " apply the file after each move")
+                .map(node ->
+                        "%s would move to %s, which is currently the address of %s; move one node at a time, and"
+                                        .formatted(
+                                                node.name(),
+                                                node.endpoint(),
+                                                owners.get(
+                                                        Hosts.normalizedEndpoint(node.endpoint())))
+                                + " apply the file after each move")
                 .toList();
     }
 

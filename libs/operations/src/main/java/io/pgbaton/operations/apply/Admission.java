@@ -87,17 +87,15 @@ final class Admission {
     private static Optional<Refused> checkEngineChange(ClusterSpec next, ClusterSnapshot snapshot) {
         return snapshot.declaredFile()
                 .readIfParsable()
-                .filter(
-                        before ->
-                                before.engine() != next.engine()
-                                        && snapshot.get(Key.topology(next.name())).isPresent())
+                .filter(before ->
+                        before.engine() != next.engine()
+                                && snapshot.get(Key.topology(next.name())).isPresent())
                 .map(before -> before.engine().name().toLowerCase(Locale.ROOT))
-                .map(
-                        engine ->
-                                new Refused(
-                                        "cluster %s is not changed: apply cannot change spec.engine of an adopted cluster; keep engine: %s, or use pgbaton migrate"
-                                                .formatted(next.name(), engine),
-                                        List.of()));
+                .map(engine ->
+                        new Refused(
+                                "cluster %s is not changed: apply cannot change spec.engine of an adopted cluster; keep engine: %s, or use pgbaton migrate"
+                                        .formatted(next.name(), engine),
+                                List.of()));
     }
 
     /** Refuses a file that a running migration would overwrite. */
@@ -105,16 +103,14 @@ final class Admission {
         return snapshot.get(Migration.key(snapshot.cluster()))
                 .map(Versioned::value)
                 .filter(migration -> !migration.targetInControl())
-                .map(
-                        migration ->
-                                new Refused(
-                                        "cluster %s is left as it is, because a migration is in progress; complete it first: %s"
-                                                .formatted(
-                                                        snapshot.cluster(),
-                                                        Migration.command(
-                                                                snapshot.cluster(),
-                                                                migration.target())),
-                                        List.of()));
+                .map(migration ->
+                        new Refused(
+                                "cluster %s is left as it is, because a migration is in progress; complete it first: %s"
+                                        .formatted(
+                                                snapshot.cluster(),
+                                                Migration.command(
+                                                        snapshot.cluster(), migration.target())),
+                                List.of()));
     }
 
     private static boolean busy(ClusterSnapshot snapshot) {

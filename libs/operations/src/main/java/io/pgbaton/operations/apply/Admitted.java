@@ -99,16 +99,15 @@ public final class Admitted implements Checked {
         return trust.nodes().stream()
                 .filter(node -> spec().node(node).isEmpty())
                 .findFirst()
-                .map(
-                        node ->
-                                "--trust %s: the file declares no such node; its nodes are %s"
-                                        .formatted(
-                                                node,
-                                                String.join(
-                                                        ", ",
-                                                        spec().allNodes().stream()
-                                                                .map(ClusterSpec.Node::name)
-                                                                .toList())));
+                .map(node ->
+                        "--trust %s: the file declares no such node; its nodes are %s"
+                                .formatted(
+                                        node,
+                                        String.join(
+                                                ", ",
+                                                spec().allNodes().stream()
+                                                        .map(ClusterSpec.Node::name)
+                                                        .toList())));
     }
 
     /** Returns what must be tried on the servers before the file is stored; empty if nothing. */
@@ -128,13 +127,12 @@ public final class Admitted implements Checked {
             return Optional.empty();
         }
         return Optional.ofNullable(snapshot.servers(spec()))
-                .or(
-                        () ->
-                                Optional.of(
-                                        new KnownServers(
-                                                spec(),
-                                                KnownServers.atDeclaredAddresses(before.get(), now),
-                                                topology)));
+                .or(() ->
+                        Optional.of(
+                                new KnownServers(
+                                        spec(),
+                                        KnownServers.atDeclaredAddresses(before.get(), now),
+                                        topology)));
     }
 
     /** Returns the changes that adopting the new cluster would make on its nodes. */

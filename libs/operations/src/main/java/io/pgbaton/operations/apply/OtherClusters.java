@@ -63,11 +63,9 @@ final class OtherClusters {
         } else if (same) {
             pool.databases().stream()
                     .filter(theirs.databases()::contains)
-                    .map(
-                            database ->
-                                    "pool %s: database %s is already routed by cluster %s (pool %s)"
-                                            .formatted(
-                                                    pool.name(), database, cluster, theirs.name()))
+                    .map(database ->
+                            "pool %s: database %s is already routed by cluster %s (pool %s)"
+                                    .formatted(pool.name(), database, cluster, theirs.name()))
                     .forEach(lines::add);
         }
         if (pool.fragment() != null && Objects.equals(pool.fragment(), theirs.fragment())) {

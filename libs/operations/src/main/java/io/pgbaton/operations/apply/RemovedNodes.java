@@ -96,12 +96,11 @@ final class RemovedNodes {
                 .filter(e -> e.epoch().compareTo(topology.epoch()) > 0)
                 .filter(e -> e.outcome() != EpochRecord.Outcome.SEALED)
                 .map(EpochRecord::rule)
-                .forEach(
-                        rule -> {
-                            if (rule != null) {
-                                rules.add(rule);
-                            }
-                        });
+                .forEach(rule -> {
+                    if (rule != null) {
+                        rules.add(rule);
+                    }
+                });
         return rules;
     }
 }

@@ -61,18 +61,13 @@ final class ServerCheck {
     static List<ClusterSpec.Node> nodesToCheck(
             ClusterSpec before, KnownServers known, Trust trust) {
         return known.declared().allNodes().stream()
-                .filter(
-                        node ->
-                                trust.nodes().contains(node.name())
-                                        || before.node(node.name())
-                                                .map(
-                                                        old ->
-                                                                !old.address()
-                                                                                .equals(
-                                                                                        node
-                                                                                                .address())
-                                                                        && !isInUse(known, node))
-                                                .orElse(true))
+                .filter(node ->
+                        trust.nodes().contains(node.name())
+                                || before.node(node.name())
+                                        .map(old ->
+                                                !old.address().equals(node.address())
+                                                        && !isInUse(known, node))
+                                        .orElse(true))
                 .toList();
     }
 

@@ -59,10 +59,9 @@ final class SiteChanges {
         } else {
             topology.voters().stream()
                     .filter(next::isRemote)
-                    .map(
-                            node ->
-                                    node
-                                            + " is a voter at this site, but nodes of the other site cannot be voters; first apply a file with promotable: false for it, then apply this file")
+                    .map(node ->
+                            node
+                                    + " is a voter at this site, but nodes of the other site cannot be voters; first apply a file with promotable: false for it, then apply this file")
                     .forEach(lines::add);
         }
         return lines;
@@ -82,14 +81,11 @@ final class SiteChanges {
         }
         return before.allNodes().stream()
                 .map(ClusterSpec.Node::name)
-                .filter(
-                        node ->
-                                next.node(node).isPresent()
-                                        && next.isRemote(node) != before.isRemote(node))
-                .map(
-                        node ->
-                                node
-                                        + " cannot be moved to the other site; remove it at both sites, then add it under a new name")
+                .filter(node ->
+                        next.node(node).isPresent() && next.isRemote(node) != before.isRemote(node))
+                .map(node ->
+                        node
+                                + " cannot be moved to the other site; remove it at both sites, then add it under a new name")
                 .toList();
     }
 }

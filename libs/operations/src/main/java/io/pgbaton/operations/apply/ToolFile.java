@@ -25,12 +25,9 @@ record ToolFile(String tool, String yaml) {
         return snapshot.declaredFile()
                 .current()
                 .map(StoredSpec::yaml)
-                .map(
-                        now ->
-                                ThreeWayMerge.of(
-                                        last(snapshot).map(StoredSpec::yaml).orElse(null),
-                                        yaml,
-                                        now))
+                .map(now ->
+                        ThreeWayMerge.of(
+                                last(snapshot).map(StoredSpec::yaml).orElse(null), yaml, now))
                 .orElseGet(() -> new ThreeWayMerge.Merged(yaml, List.of()));
     }
 

@@ -114,10 +114,9 @@ public final class AuditLog {
         List<Stored> matching =
                 stored().stream()
                         .map(Versioned::value)
-                        .filter(
-                                entry ->
-                                        !entry.operation().dryRun()
-                                                && !entry.operation().time().isBefore(since))
+                        .filter(entry ->
+                                !entry.operation().dryRun()
+                                        && !entry.operation().time().isBefore(since))
                         .toList();
         return matching.stream()
                 .skip(Math.max(0, matching.size() - limit))
@@ -133,21 +132,20 @@ public final class AuditLog {
     public Optional<OperationRecord> storeResult(String id) {
         Key<Stored> key = AuditKeys.entry(cluster, id);
         return store.get(key)
-                .map(
-                        found -> {
-                            Stored old = found.value();
-                            OperationRecord now = current(old);
-                            Change<Stored> change =
-                                    Change.replace(
-                                            key,
-                                            found,
-                                            new Stored(now, old.requestId(), old.fingerprint()));
-                            boolean written =
-                                    !old.operation().hasEnded()
-                                            && now.hasEnded()
-                                            && store.commit(null, List.of(change)).isPresent();
-                            return written ? now : old.operation();
-                        });
+                .map(found -> {
+                    Stored old = found.value();
+                    OperationRecord now = current(old);
+                    Change<Stored> change =
+                            Change.replace(
+                                    key,
+                                    found,
+                                    new Stored(now, old.requestId(), old.fingerprint()));
+                    boolean written =
+                            !old.operation().hasEnded()
+                                    && now.hasEnded()
+                                    && store.commit(null, List.of(change)).isPresent();
+                    return written ? now : old.operation();
+                });
     }
 
     private OperationRecord current(Stored entry) {
@@ -165,11 +163,10 @@ public final class AuditLog {
         return store.get(AuditKeys.entry(cluster, operation.id()))
                 .map(found -> found.value().operation())
                 .filter(OperationRecord::hasEnded)
-                .orElseGet(
-                        () ->
-                                operation.withResult(
-                                        OperationResult.UNKNOWN,
-                                        "the request was replaced before its result was recorded"));
+                .orElseGet(() ->
+                        operation.withResult(
+                                OperationResult.UNKNOWN,
+                                "the request was replaced before its result was recorded"));
     }
 
     /** Removes an entry from the queue of entries to publish. */
@@ -194,21 +191,18 @@ public final class AuditLog {
                                         entry -> Retention.of(entry.value().operation())));
         List<Change<?>> deletions = new ArrayList<>();
         byEffect.entrySet().stream()
-                .flatMap(
-                        group ->
-                                group.getValue().stream()
-                                        .limit(
-                                                Math.max(
-                                                        0,
-                                                        group.getValue().size()
-                                                                - group.getKey().limit())))
+                .flatMap(group ->
+                        group.getValue().stream()
+                                .limit(
+                                        Math.max(
+                                                0,
+                                                group.getValue().size() - group.getKey().limit())))
                 .limit(DELETE_BATCH_SIZE)
-                .forEach(
-                        old -> {
-                            String id = old.value().operation().id();
-                            deletions.add(Change.delete(AuditKeys.entry(cluster, id), old));
-                            dequeuing(id).forEach(deletions::add);
-                        });
+                .forEach(old -> {
+                    String id = old.value().operation().id();
+                    deletions.add(Change.delete(AuditKeys.entry(cluster, id), old));
+                    dequeuing(id).forEach(deletions::add);
+                });
         if (!deletions.isEmpty()) {
             store.commit(null, deletions);
         }

@@ -20,17 +20,17 @@ public final class MigrationFiles {
 
     private static final String DEFAULTS =
             """
-    apiVersion: pgbaton.io/v1
-    kind: Cluster
-    metadata: { name: %s }
-    spec:
-      engine: streaming
-      nodes:
-    %s
-      credentials:
-        control: { user: pgbaton, passwordFile: %s }
-        replication: { user: pgbaton_repl, passFile: /var/lib/postgresql/.pgpass }
-    """;
+            apiVersion: pgbaton.io/v1
+            kind: Cluster
+            metadata: { name: %s }
+            spec:
+              engine: streaming
+              nodes:
+            %s
+              credentials:
+                control: { user: pgbaton, passwordFile: %s }
+                replication: { user: pgbaton_repl, passFile: /var/lib/postgresql/.pgpass }
+            """;
 
     private MigrationFiles() {}
 
@@ -41,14 +41,13 @@ public final class MigrationFiles {
     public static String forFirstMigration(String currentFile, ClusterSpec current) {
         String nodes =
                 current.nodes().stream()
-                        .map(
-                                node ->
-                                        "    - { name: %s, host: %s, port: %d, promotable: %b }"
-                                                .formatted(
-                                                        Json.write(node.name()),
-                                                        Json.write(node.host()),
-                                                        node.port(),
-                                                        node.promotable()))
+                        .map(node ->
+                                "    - { name: %s, host: %s, port: %d, promotable: %b }"
+                                        .formatted(
+                                                Json.write(node.name()),
+                                                Json.write(node.host()),
+                                                node.port(),
+                                                node.promotable()))
                         .collect(Collectors.joining("\n"));
         Path password = current.credentials().monitor().passwordFile().resolveSibling("control");
         MappingNode root =

@@ -40,27 +40,25 @@ public final class PatroniFitness {
                                             .formatted(
                                                     primary,
                                                     others.stream()
-                                                            .map(
-                                                                    member ->
-                                                                            member.noFailoverCause()
-                                                                                    + " from "
-                                                                                    + member.name())
+                                                            .map(member ->
+                                                                    member.noFailoverCause()
+                                                                            + " from "
+                                                                            + member.name())
                                                             .collect(Collectors.joining(" or ")),
                                                     scope)));
         }
         patroni.restarts()
-                .forEach(
-                        (member, settings) ->
-                                found.add(
-                                        ReadinessFinding.weak(
-                                                member,
-                                                "has a pending restart%s: patronictl restart %s %s"
-                                                        .formatted(
-                                                                settings.isEmpty()
-                                                                        ? ""
-                                                                        : " (" + settings + ")",
-                                                                scope,
-                                                                member))));
+                .forEach((member, settings) ->
+                        found.add(
+                                ReadinessFinding.weak(
+                                        member,
+                                        "has a pending restart%s: patronictl restart %s %s"
+                                                .formatted(
+                                                        settings.isEmpty()
+                                                                ? ""
+                                                                : " (" + settings + ")",
+                                                        scope,
+                                                        member))));
         return found;
     }
 
@@ -74,14 +72,13 @@ public final class PatroniFitness {
         return answers.containsValue(true)
                 ? answers.entrySet().stream()
                         .filter(member -> !member.getValue())
-                        .map(
-                                member ->
-                                        ReadinessFinding.weak(
-                                                member.getKey(),
-                                                "its Patroni REST API does not respond, unlike the other members':"
-                                                        + " switchovers and patronictl need it; check"
-                                                        + " restapi in its configuration, its log, and the"
-                                                        + " network"))
+                        .map(member ->
+                                ReadinessFinding.weak(
+                                        member.getKey(),
+                                        "its Patroni REST API does not respond, unlike the other members':"
+                                                + " switchovers and patronictl need it; check"
+                                                + " restapi in its configuration, its log, and the"
+                                                + " network"))
                         .toList()
                 : List.of();
     }

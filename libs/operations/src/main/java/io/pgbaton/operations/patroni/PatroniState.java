@@ -72,21 +72,20 @@ public record PatroniState(
         SortedMap<String, PatroniMember> members = new TreeMap<>();
         SortedMap<String, String> restarts = new TreeMap<>();
         String prefix = "members/";
-        keys.forEach(
-                (key, value) -> {
-                    if (key.startsWith(prefix)) {
-                        String name = key.substring(prefix.length());
-                        JsonNode member = json(value);
-                        PatroniMember.of(name, member).ifPresent(m -> members.put(name, m));
-                        if (member.path("pending_restart").asBoolean()) {
-                            List<String> settings = new ArrayList<>();
-                            member.path("pending_restart_reason")
-                                    .fieldNames()
-                                    .forEachRemaining(settings::add);
-                            restarts.put(name, String.join(", ", settings));
-                        }
-                    }
-                });
+        keys.forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                String name = key.substring(prefix.length());
+                JsonNode member = json(value);
+                PatroniMember.of(name, member).ifPresent(m -> members.put(name, m));
+                if (member.path("pending_restart").asBoolean()) {
+                    List<String> settings = new ArrayList<>();
+                    member.path("pending_restart_reason")
+                            .fieldNames()
+                            .forEachRemaining(settings::add);
+                    restarts.put(name, String.join(", ", settings));
+                }
+            }
+        });
         JsonNode sync = json(keys.get("sync"));
         SortedSet<String> standbys = new TreeSet<>();
         Arrays.stream(sync.path("sync_standby").asText("").split(","))

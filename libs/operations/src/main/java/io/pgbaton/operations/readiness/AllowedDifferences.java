@@ -32,11 +32,9 @@ public record AllowedDifferences(List<String> names, String howToDeclare) {
      */
     boolean allows(String name, String... nodes) {
         return Stream.of(name, name.replaceFirst("(?s):.*", ""))
-                .flatMap(
-                        form ->
-                                Stream.concat(
-                                        Stream.of(form),
-                                        Stream.of(nodes).map(node -> form + "@" + node)))
+                .flatMap(form ->
+                        Stream.concat(
+                                Stream.of(form), Stream.of(nodes).map(node -> form + "@" + node)))
                 .anyMatch(form -> names.stream().anyMatch(form::equalsIgnoreCase));
     }
 

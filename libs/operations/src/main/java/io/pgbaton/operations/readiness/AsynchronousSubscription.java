@@ -28,19 +28,19 @@ public record AsynchronousSubscription(String name, String database, boolean ena
               from pg_catalog.pg_subscription join pg_catalog.pg_database d on d.oid = subdbid
              where lower(subsynccommit) not in ('on', 'true', 'yes', '1', 'remote_apply')
                and subname !~ '^pgbaton_(upgrade|back)$'
-             order by 2, 1""";
+             order by 2, 1\
+            """;
 
     /** Returns such subscriptions of all databases of a server. This needs no privilege. */
     public static List<AsynchronousSubscription> read(Session session, Duration timeout)
             throws NodeException {
         Rows rows = session.query(QUERY, timeout);
         return IntStream.range(0, rows.size())
-                .mapToObj(
-                        row ->
-                                new AsynchronousSubscription(
-                                        printable(rows, row, "name"),
-                                        printable(rows, row, "database"),
-                                        rows.isTrue(row, "enabled")))
+                .mapToObj(row ->
+                        new AsynchronousSubscription(
+                                printable(rows, row, "name"),
+                                printable(rows, row, "database"),
+                                rows.isTrue(row, "enabled")))
                 .toList();
     }
 

@@ -91,13 +91,10 @@ final class AuthenticationReader {
         Optional<List<Row>> ident = rights.is("ident") ? queries.tryQuery(IDENT) : Optional.empty();
         List<Row> roles = queries.rows(ROLES);
         return new NodeProfile.Authentication(
-                hba.map(
-                                rows ->
-                                        new HbaRules(
-                                                rows.stream()
-                                                        .map(AuthenticationReader::rule)
-                                                        .toList(),
-                                                tls))
+                hba.map(rows ->
+                                new HbaRules(
+                                        rows.stream().map(AuthenticationReader::rule).toList(),
+                                        tls))
                         .orElse(null),
                 ident.map(AuthenticationReader::maps).orElse(null),
                 roles.stream().map(row -> row.text("rolname")).toList(),

@@ -38,9 +38,8 @@ final class CollationDifferences {
             pair.primary
                     .software()
                     .collationVersions()
-                    .forEach(
-                            (provider, version) ->
-                                    compareExplicitCollations(pair, survey, provider, version));
+                    .forEach((provider, version) ->
+                            compareExplicitCollations(pair, survey, provider, version));
         }
     }
 

@@ -44,26 +44,21 @@ final class ExtensionDifferences {
                     "whether it has the primary's extensions, because pg_available_extensions could not be read");
             return missing;
         }
-        primary.forEach(
-                (name, version) -> {
-                    String there = standby.get(name);
-                    if (there == null) {
-                        missing.add(name);
-                        lacks(
-                                "extension:" + name,
-                                "the extension " + name,
-                                usage -> usage.extensions().containsKey(name));
-                    } else if (isOlder(there, version)) {
-                        lacks(
-                                "extension:" + name,
-                                "a version of the extension %s later than %s"
-                                        .formatted(name, there),
-                                usage ->
-                                        isOlder(
-                                                there,
-                                                usage.extensions().getOrDefault(name, there)));
-                    }
-                });
+        primary.forEach((name, version) -> {
+            String there = standby.get(name);
+            if (there == null) {
+                missing.add(name);
+                lacks(
+                        "extension:" + name,
+                        "the extension " + name,
+                        usage -> usage.extensions().containsKey(name));
+            } else if (isOlder(there, version)) {
+                lacks(
+                        "extension:" + name,
+                        "a version of the extension %s later than %s".formatted(name, there),
+                        usage -> isOlder(there, usage.extensions().getOrDefault(name, there)));
+            }
+        });
         return missing;
     }
 

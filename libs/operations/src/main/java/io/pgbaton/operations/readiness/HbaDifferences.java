@@ -249,11 +249,10 @@ final class HbaDifferences {
         boolean open =
                 lines.stream()
                         .takeWhile(rule -> !rule.equals(there))
-                        .anyMatch(
-                                rule ->
-                                        !rule.rejects()
-                                                && rule.covers(transport)
-                                                && origin.matchAgainst(rule) == Match.MAYBE);
+                        .anyMatch(rule ->
+                                !rule.rejects()
+                                        && rule.covers(transport)
+                                        && origin.matchAgainst(rule) == Match.MAYBE);
         return open ? Change.UNKNOWN : Change.REFUSED;
     }
 
@@ -358,34 +357,32 @@ final class HbaDifferences {
         for (Rule rule : primary.rules()) {
             rule.options().stream()
                     .filter(option -> option.startsWith("map="))
-                    .forEach(
-                            option ->
-                                    remote.merge(
-                                            option.substring("map=".length()),
-                                            rule.address() != null,
-                                            Boolean::logicalOr));
+                    .forEach(option ->
+                            remote.merge(
+                                    option.substring("map=".length()),
+                                    rule.address() != null,
+                                    Boolean::logicalOr));
         }
         Map<String, Set<String>> ofPrimary = pair.primary.authentication().identMaps();
         Map<String, Set<String>> ofStandby = pair.standby.authentication().identMaps();
-        remote.forEach(
-                (map, outage) -> {
-                    String name = "pg_ident.conf:" + map;
-                    if (ofPrimary == null || ofStandby == null) {
-                        pair.reportUnknown(
-                                name,
-                                "whether its pg_ident.conf has the primary's map %s, because pg_ident_file_mappings could not be read"
-                                        .formatted(map));
-                        return;
-                    }
-                    Set<String> missing = new TreeSet<>(ofPrimary.getOrDefault(map, Set.of()));
-                    missing.removeAll(ofStandby.getOrDefault(map, Set.of()));
-                    if (!missing.isEmpty()) {
-                        pair.reportDifference(
-                                name,
-                                outage,
-                                "its pg_ident.conf lacks lines of the primary's map %s (%s): after a failover these users could not log in; add them, and reload"
-                                        .formatted(map, NodePair.abbreviateList(missing)));
-                    }
-                });
+        remote.forEach((map, outage) -> {
+            String name = "pg_ident.conf:" + map;
+            if (ofPrimary == null || ofStandby == null) {
+                pair.reportUnknown(
+                        name,
+                        "whether its pg_ident.conf has the primary's map %s, because pg_ident_file_mappings could not be read"
+                                .formatted(map));
+                return;
+            }
+            Set<String> missing = new TreeSet<>(ofPrimary.getOrDefault(map, Set.of()));
+            missing.removeAll(ofStandby.getOrDefault(map, Set.of()));
+            if (!missing.isEmpty()) {
+                pair.reportDifference(
+                        name,
+                        outage,
+                        "its pg_ident.conf lacks lines of the primary's map %s (%s): after a failover these users could not log in; add them, and reload"
+                                .formatted(map, NodePair.abbreviateList(missing)));
+            }
+        });
     }
 }

@@ -25,15 +25,11 @@ public record LoginAttempt(String from, String to, Result result, String detail)
     /** Returns libpq's error as one line, without the address, which differs for each node. */
     String cause() {
         return detail.lines()
-                .filter(
-                        line ->
-                                !line.startsWith("\t")
-                                        && !line.startsWith("password retrieved from file"))
-                .map(
-                        line ->
-                                line.replaceFirst(
-                                                "^connection to server .*? failed: (FATAL: +)?", "")
-                                        .strip())
+                .filter(line ->
+                        !line.startsWith("\t") && !line.startsWith("password retrieved from file"))
+                .map(line ->
+                        line.replaceFirst("^connection to server .*? failed: (FATAL: +)?", "")
+                                .strip())
                 .distinct()
                 .collect(Collectors.joining(", "));
     }

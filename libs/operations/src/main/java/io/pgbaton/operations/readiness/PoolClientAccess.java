@@ -136,29 +136,26 @@ public final class PoolClientAccess {
      */
     private boolean acceptsASession(HbaRules hba, PoolClient client) {
         return primary.clients().stream()
-                .filter(
-                        session ->
-                                session.role().equals(client.role())
-                                        && session.database().equals(client.database()))
-                .anyMatch(
-                        session ->
-                                hba.databaseAccess(
-                                                session.database(),
-                                                session.role(),
-                                                session.address(),
-                                                "prefer")
-                                        != HbaRules.Access.NO);
+                .filter(session ->
+                        session.role().equals(client.role())
+                                && session.database().equals(client.database()))
+                .anyMatch(session ->
+                        hba.databaseAccess(
+                                        session.database(),
+                                        session.role(),
+                                        session.address(),
+                                        "prefer")
+                                != HbaRules.Access.NO);
     }
 
     private boolean usesPassword(PoolClient client) {
         HbaRules hba = primary.hba();
         return hba == null
                 || hba.rules().stream()
-                        .filter(
-                                rule ->
-                                        rule.address() != null
-                                                && rule.covers(client.role())
-                                                && rule.covers(client.database(), client.role()))
+                        .filter(rule ->
+                                rule.address() != null
+                                        && rule.covers(client.role())
+                                        && rule.covers(client.database(), client.role()))
                         .anyMatch(rule -> PASSWORD_METHODS.contains(rule.method()));
     }
 }

@@ -227,29 +227,27 @@ public record Readiness(
         List<String> rebuilt = new ArrayList<>();
         List<String> open = new ArrayList<>();
         List<String> returning = new ArrayList<>();
-        nodes.forEach(
-                (other, of) -> {
-                    String address = of.address().getHostAddress();
-                    String from = other.equals(address) ? other : other + " (" + address + ")";
-                    if (other.equals(node)) {
-                        return;
-                    }
-                    HbaRules.Access follows =
-                            hba.replicationAccess(role.user(), of.address(), mode);
-                    if (follows == HbaRules.Access.NO) {
-                        // Only pgbaton performs switchovers, after which the old primary must
-                        // stream immediately.
-                        (of.inRecovery() || managedBy == ManagedBy.PGBATON ? following : returning)
-                                .add(from);
-                    } else if (managedBy == ManagedBy.PGBATON
-                            && hba.databaseAccess("postgres", role.user(), of.address(), mode)
-                                    == HbaRules.Access.NO) {
-                        rebuilt.add(from);
-                    }
-                    if (follows == HbaRules.Access.UNKNOWN) {
-                        open.add(from);
-                    }
-                });
+        nodes.forEach((other, of) -> {
+            String address = of.address().getHostAddress();
+            String from = other.equals(address) ? other : other + " (" + address + ")";
+            if (other.equals(node)) {
+                return;
+            }
+            HbaRules.Access follows = hba.replicationAccess(role.user(), of.address(), mode);
+            if (follows == HbaRules.Access.NO) {
+                // Only pgbaton performs switchovers, after which the old primary must
+                // stream immediately.
+                (of.inRecovery() || managedBy == ManagedBy.PGBATON ? following : returning)
+                        .add(from);
+            } else if (managedBy == ManagedBy.PGBATON
+                    && hba.databaseAccess("postgres", role.user(), of.address(), mode)
+                            == HbaRules.Access.NO) {
+                rebuilt.add(from);
+            }
+            if (follows == HbaRules.Access.UNKNOWN) {
+                open.add(from);
+            }
+        });
         if (!open.isEmpty()) {
             unknown.put(
                     node,
@@ -325,13 +323,12 @@ public record Readiness(
                 spec.nodes().stream()
                         .filter(ClusterSpec.Node::promotable)
                         .map(node -> nodes.get(node.name()))
-                        .anyMatch(
-                                other ->
-                                        other != null
-                                                && other.inRecovery()
-                                                && other.settings()
-                                                        .time("recovery_min_apply_delay")
-                                                        .isZero());
+                        .anyMatch(other ->
+                                other != null
+                                        && other.inRecovery()
+                                        && other.settings()
+                                                .time("recovery_min_apply_delay")
+                                                .isZero());
         return another
                 ? managedBy.neverPromoteAdvice()
                 : "remove the delay, or add a promotable standby without one";
@@ -415,18 +412,13 @@ public record Readiness(
     /** Returns one message for each problem. A problem that several nodes share is listed once. */
     public List<String> messages() {
         Map<String, List<String>> nodes = new LinkedHashMap<>();
-        defects.forEach(
-                found ->
-                        nodes.computeIfAbsent(found.text(), text -> new ArrayList<>())
-                                .add(found.node()));
+        defects.forEach(found ->
+                nodes.computeIfAbsent(found.text(), text -> new ArrayList<>()).add(found.node()));
         return nodes.entrySet().stream()
-                .map(
-                        found ->
-                                found.getValue().contains(ReadinessFinding.CLUSTER)
-                                        ? found.getKey()
-                                        : String.join(", ", found.getValue())
-                                                + ": "
-                                                + found.getKey())
+                .map(found ->
+                        found.getValue().contains(ReadinessFinding.CLUSTER)
+                                ? found.getKey()
+                                : String.join(", ", found.getValue()) + ": " + found.getKey())
                 .toList();
     }
 }

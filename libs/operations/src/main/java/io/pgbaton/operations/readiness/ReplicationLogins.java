@@ -32,25 +32,23 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
         List<ReadinessFinding> defects = new ArrayList<>(found.defects());
         SortedMap<String, String> unknown = new TreeMap<>(found.unknown());
         grouped(attempts, LoginAttempt::to)
-                .forEach(
-                        (target, all) -> {
-                            grouped(all, attempt -> attempt.result() + attempt.cause())
-                                    .values()
-                                    .forEach(alike -> defect(alike, spec).ifPresent(defects::add));
-                            if (all.size() >= spec.nodes().size() - 1
-                                    && all.stream().noneMatch(ReplicationLogins::isUntested)) {
-                                // The login tests have settled what the target's pg_hba.conf
-                                // left unknown.
-                                unknown.remove(target);
-                            }
-                            untestedReason(List.of(target))
-                                    .ifPresent(
-                                            why ->
-                                                    unknown.put(
-                                                            target,
-                                                            "whether the other nodes can log in to it as %s, because %s"
-                                                                    .formatted(role.user(), why)));
-                        });
+                .forEach((target, all) -> {
+                    grouped(all, attempt -> attempt.result() + attempt.cause())
+                            .values()
+                            .forEach(alike -> defect(alike, spec).ifPresent(defects::add));
+                    if (all.size() >= spec.nodes().size() - 1
+                            && all.stream().noneMatch(ReplicationLogins::isUntested)) {
+                        // The login tests have settled what the target's pg_hba.conf
+                        // left unknown.
+                        unknown.remove(target);
+                    }
+                    untestedReason(List.of(target))
+                            .ifPresent(why ->
+                                    unknown.put(
+                                            target,
+                                            "whether the other nodes can log in to it as %s, because %s"
+                                                    .formatted(role.user(), why)));
+                });
         return new Readiness(defects, unknown, found.unchecked());
     }
 

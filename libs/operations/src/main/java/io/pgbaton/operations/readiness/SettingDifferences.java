@@ -45,20 +45,19 @@ final class SettingDifferences {
                                     (primary, standby) -> !primary.equals(standby),
                                     RESULTS,
                                     """
-                            intervalstyle timezone_abbreviations standard_conforming_strings backslash_quote
-                            bytea_output extra_float_digits xmlbinary xmloption array_nulls transform_null_equals
-                            quote_all_identifiers lo_compat_privileges row_security session_replication_role
-                            default_transaction_isolation default_transaction_deferrable default_tablespace
-                            default_table_access_method default_text_search_config event_triggers exit_on_error
-                            gin_fuzzy_search_limit restrict_nonsystem_relation_kind createrole_self_grant
-                            statement_timeout lock_timeout transaction_timeout idle_session_timeout
-                            idle_in_transaction_session_timeout password_encryption krb_caseins_users
-                            """),
+                                    intervalstyle timezone_abbreviations standard_conforming_strings backslash_quote
+                                    bytea_output extra_float_digits xmlbinary xmloption array_nulls transform_null_equals
+                                    quote_all_identifiers lo_compat_privileges row_security session_replication_role
+                                    default_transaction_isolation default_transaction_deferrable default_tablespace
+                                    default_table_access_method default_text_search_config event_triggers exit_on_error
+                                    gin_fuzzy_search_limit restrict_nonsystem_relation_kind createrole_self_grant
+                                    statement_timeout lock_timeout transaction_timeout idle_session_timeout
+                                    idle_in_transaction_session_timeout password_encryption krb_caseins_users
+                                    """),
                             rules(
-                                    differ(
-                                            value ->
-                                                    value.replaceAll("[\\s\"]", "")
-                                                            .toLowerCase(Locale.ROOT)),
+                                    differ(value ->
+                                            value.replaceAll("[\\s\"]", "")
+                                                    .toLowerCase(Locale.ROOT)),
                                     RESULTS,
                                     "datestyle search_path"),
                             rules(differ(SettingDifferences::zone), RESULTS, "timezone"),
@@ -297,18 +296,17 @@ final class SettingDifferences {
             // Preloading libpqwalreceiver only makes a standby connect faster.
             missing.stream()
                     .filter(library -> !library.equals("libpqwalreceiver"))
-                    .forEach(
-                            library ->
-                                    pair.reportDifference(
-                                            "library:" + library,
-                                            false,
-                                            "%s lacks %s, which the primary loads: after a failover it would not work; add it%s"
-                                                    .formatted(
-                                                            setting,
-                                                            library,
-                                                            setting.startsWith("shared")
-                                                                    ? ", and restart"
-                                                                    : "")));
+                    .forEach(library ->
+                            pair.reportDifference(
+                                    "library:" + library,
+                                    false,
+                                    "%s lacks %s, which the primary loads: after a failover it would not work; add it%s"
+                                            .formatted(
+                                                    setting,
+                                                    library,
+                                                    setting.startsWith("shared")
+                                                            ? ", and restart"
+                                                            : "")));
         }
     }
 
@@ -319,23 +317,21 @@ final class SettingDifferences {
     private void compareDottedSettings() {
         pair.primary
                 .settings()
-                .forEach(
-                        (name, value) -> {
-                            String standby = pair.standby.settings().get(name);
-                            if (BEHAVIORAL.matcher(name).matches() && standby != null) {
-                                compareDottedSettings(name, value, standby);
-                            }
-                        });
+                .forEach((name, value) -> {
+                    String standby = pair.standby.settings().get(name);
+                    if (BEHAVIORAL.matcher(name).matches() && standby != null) {
+                        compareDottedSettings(name, value, standby);
+                    }
+                });
         Map<String, String> primary = pair.primary.customSettings();
         Map<String, String> standby = pair.standby.customSettings();
         if (primary != null && standby != null) {
-            primary.forEach(
-                    (name, value) -> {
-                        if (!OPERATIONAL.matcher(name).matches()
-                                && !pair.standby.settings().containsKey(name)) {
-                            compareDottedSettings(name, value, standby.get(name));
-                        }
-                    });
+            primary.forEach((name, value) -> {
+                if (!OPERATIONAL.matcher(name).matches()
+                        && !pair.standby.settings().containsKey(name)) {
+                    compareDottedSettings(name, value, standby.get(name));
+                }
+            });
         }
     }
 

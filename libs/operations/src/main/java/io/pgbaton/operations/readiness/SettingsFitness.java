@@ -327,15 +327,11 @@ final class SettingsFitness {
         return nodes.values().stream()
                 .filter(other -> !other.inRecovery())
                 .map(NodeFitness::settings)
-                .anyMatch(
-                        primary ->
-                                Parameters.LIMITS.stream()
-                                        .anyMatch(
-                                                name ->
-                                                        settings.next(name)
-                                                                < Math.min(
-                                                                        primary.now(name),
-                                                                        primary.next(name))));
+                .anyMatch(primary ->
+                        Parameters.LIMITS.stream()
+                                .anyMatch(name ->
+                                        settings.next(name)
+                                                < Math.min(primary.now(name), primary.next(name))));
     }
 
     /**

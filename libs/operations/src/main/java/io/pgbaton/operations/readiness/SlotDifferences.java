@@ -25,13 +25,12 @@ final class SlotDifferences {
             String name = "slot:" + slot.name();
             if (slot.plugin() != null) {
                 cause(pair.standby, slot, copy)
-                        .ifPresent(
-                                cause ->
-                                        pair.reportDifference(
-                                                name,
-                                                false,
-                                                "the logical replication slot %s would be lost in a switchover or failover to this node, and its consumer would miss changes: %s"
-                                                        .formatted(slot.name(), cause)));
+                        .ifPresent(cause ->
+                                pair.reportDifference(
+                                        name,
+                                        false,
+                                        "the logical replication slot %s would be lost in a switchover or failover to this node, and its consumer would miss changes: %s"
+                                                .formatted(slot.name(), cause)));
             } else if (slot.active() && copy.isEmpty()) {
                 pair.reportDifference(
                         name,

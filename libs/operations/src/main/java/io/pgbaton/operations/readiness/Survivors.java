@@ -62,13 +62,12 @@ public record Survivors(
                 topology.rules().stream().filter(rule -> !rule.enoughRevoked(nodes)).findFirst();
         List<String> lacking = new ArrayList<>(lackingServices());
         List<String> remedies = new ArrayList<>();
-        unmet.ifPresent(
-                rule -> {
-                    lacking.addFirst(
-                            "%d of the %d standbys that a failover needs"
-                                    .formatted(votersLeft(rule), rule.revocationsNeeded()));
-                    remedies.add(standbyRemedy(rule));
-                });
+        unmet.ifPresent(rule -> {
+            lacking.addFirst(
+                    "%d of the %d standbys that a failover needs"
+                            .formatted(votersLeft(rule), rule.revocationsNeeded()));
+            remedies.add(standbyRemedy(rule));
+        });
         if (!lackingServices().isEmpty()) {
             remedies.add(serviceRemedy());
         }
@@ -126,10 +125,9 @@ public record Survivors(
     /** A higher n lets a failover do with fewer voters, down to a majority (I3). */
     private String standbyRemedy(QuorumRule rule) {
         return IntStream.rangeClosed(rule.n() + 1, rule.voters().size())
-                .filter(
-                        n ->
-                                new QuorumRule(rule.epoch(), rule.primary(), rule.voters(), n)
-                                        .enoughRevoked(nodes))
+                .filter(n ->
+                        new QuorumRule(rule.epoch(), rule.primary(), rule.voters(), n)
+                                .enoughRevoked(nodes))
                 .mapToObj(n -> "set durability.synchronousStandbys to " + n)
                 .findFirst()
                 .orElse("place a majority of the standbys outside that " + kind);

@@ -67,35 +67,30 @@ final class WalFitness {
     static WalRetention withDelayedSlotsActive(WalRetention wal, Map<String, NodeFitness> nodes) {
         String delayed =
                 nodes.entrySet().stream()
-                        .filter(
-                                node ->
-                                        node.getValue().inRecovery()
-                                                && !node.getValue()
-                                                        .wal()
-                                                        .equals(WalRetention.UNKNOWN))
-                        .filter(
-                                node ->
-                                        !node.getValue()
-                                                .settings()
-                                                .time("recovery_min_apply_delay")
-                                                .isZero())
+                        .filter(node ->
+                                node.getValue().inRecovery()
+                                        && !node.getValue().wal().equals(WalRetention.UNKNOWN))
+                        .filter(node ->
+                                !node.getValue()
+                                        .settings()
+                                        .time("recovery_min_apply_delay")
+                                        .isZero())
                         .map(node -> SlotNames.suffix(node.getKey()))
                         .collect(Collectors.joining("|", "pgbaton_(\\d+|delayed)_(", ")"));
         List<WalRetention.Slot> slots =
                 wal.slots().stream()
-                        .map(
-                                slot ->
-                                        slot.name().matches(delayed)
-                                                        && List.of("reserved", "extended")
-                                                                .contains(slot.status())
-                                                ? new WalRetention.Slot(
-                                                        slot.name(),
-                                                        true,
-                                                        slot.kept(),
-                                                        null,
-                                                        slot.status(),
-                                                        null)
-                                                : slot)
+                        .map(slot ->
+                                slot.name().matches(delayed)
+                                                && List.of("reserved", "extended")
+                                                        .contains(slot.status())
+                                        ? new WalRetention.Slot(
+                                                slot.name(),
+                                                true,
+                                                slot.kept(),
+                                                null,
+                                                slot.status(),
+                                                null)
+                                        : slot)
                         .toList();
         return new WalRetention(wal.size(), slots, wal.unarchived());
     }

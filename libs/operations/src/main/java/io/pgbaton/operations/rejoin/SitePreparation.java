@@ -154,10 +154,8 @@ public record SitePreparation(
                                         .toList())
                         .entrySet()
                         .stream()
-                        .anyMatch(
-                                word ->
-                                        record.isWitness(
-                                                word.getKey(), word.getValue().started()))) {
+                        .anyMatch(word ->
+                                record.isWitness(word.getKey(), word.getValue().started()))) {
             return usual;
         }
         Collection<NodeReport> remote = query.apply(spec.remoteNodes()).values();

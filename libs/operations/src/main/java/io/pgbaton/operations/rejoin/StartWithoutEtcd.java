@@ -63,12 +63,11 @@ public record StartWithoutEtcd(
     private Decision forStandby() {
         boolean follows = data.slot().equals(SlotNames.of(data.promise().epoch(), data.node()));
         return commonDoubt()
-                .or(
-                        () ->
-                                doubtUnless(
-                                        follows,
-                                        "it does not follow the primary of epoch "
-                                                + data.promise().epoch()))
+                .or(() ->
+                        doubtUnless(
+                                follows,
+                                "it does not follow the primary of epoch "
+                                        + data.promise().epoch()))
                 .map(why -> new Decision(Result.UNPROVEN, why))
                 .orElse(new Decision(Result.ALLOWED, "it is a standby"));
     }
@@ -104,18 +103,16 @@ public record StartWithoutEtcd(
         LocalTopology topology = known;
         return commonDoubt()
                 .or(() -> doubtAboutRole(topology, others.keySet()))
-                .or(
-                        () ->
-                                others.entrySet().stream()
-                                        .flatMap(
-                                                other ->
-                                                        doubtAbout(
-                                                                other.getKey(),
-                                                                other.getValue(),
-                                                                responses.get(other.getKey()),
-                                                                topology)
-                                                                .stream())
-                                        .findFirst())
+                .or(() ->
+                        others.entrySet().stream()
+                                .flatMap(other ->
+                                        doubtAbout(
+                                                other.getKey(),
+                                                other.getValue(),
+                                                responses.get(other.getKey()),
+                                                topology)
+                                                .stream())
+                                .findFirst())
                 .map(why -> new Decision(Result.UNPROVEN, why))
                 .orElse(
                         new Decision(
@@ -134,13 +131,12 @@ public record StartWithoutEtcd(
         LocalTopology.Address own = known.nodes().get(data.node());
         boolean unmoved = own != null && !own.socket().isEmpty() && isOwnSocket.test(own.socket());
         return Optional.ofNullable(known.obstacle())
-                .or(
-                        () ->
-                                doubtUnless(
-                                        unmoved,
-                                        "this host does not have the address at which "
-                                                + data.node()
-                                                + " was identified"));
+                .or(() ->
+                        doubtUnless(
+                                unmoved,
+                                "this host does not have the address at which "
+                                        + data.node()
+                                        + " was identified"));
     }
 
     private Optional<String> doubtAboutRole(LocalTopology topology, Set<String> others) {
@@ -151,16 +147,14 @@ public record StartWithoutEtcd(
         return doubtUnless(
                         sealed,
                         "it is not recorded as the primary of epoch " + data.promise().epoch())
-                .or(
-                        () ->
-                                doubtUnless(
-                                        !voters.isEmpty(),
-                                        "its replication is asynchronous, so a concurrent failover would not stop its commits"))
-                .or(
-                        () ->
-                                doubtUnless(
-                                        others.containsAll(voters),
-                                        "the addresses of some of its voters are not recorded"));
+                .or(() ->
+                        doubtUnless(
+                                !voters.isEmpty(),
+                                "its replication is asynchronous, so a concurrent failover would not stop its commits"))
+                .or(() ->
+                        doubtUnless(
+                                others.containsAll(voters),
+                                "the addresses of some of its voters are not recorded"));
     }
 
     /**

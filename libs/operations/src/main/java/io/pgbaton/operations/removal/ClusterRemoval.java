@@ -77,11 +77,8 @@ public final class ClusterRemoval {
     /** Returns the clusters with an interrupted removal, which no longer have a cluster file. */
     public static List<String> interrupted(Store store) {
         return store.list(Key.clustersPrefix()).entries().stream()
-                .map(
-                        entry ->
-                                entry.path()
-                                        .substring(Key.clustersPrefix().length())
-                                        .split("/", 2)[0])
+                .map(entry ->
+                        entry.path().substring(Key.clustersPrefix().length()).split("/", 2)[0])
                 .distinct()
                 .filter(name -> store.get(PendingRemoval.key(name)).isPresent())
                 .filter(name -> DeclaredFile.of(store, name).current().isEmpty())

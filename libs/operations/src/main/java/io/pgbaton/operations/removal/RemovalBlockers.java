@@ -55,11 +55,8 @@ final class RemovalBlockers {
         }
         store.get(Key.pool(cluster, name))
                 .filter(applied -> applied.value().epoch().compareTo(epoch) < 0)
-                .ifPresent(
-                        _ ->
-                                found.add(
-                                        "pool "
-                                                + name
-                                                + " is still paused or routes to a former primary"));
+                .ifPresent(_ ->
+                        found.add(
+                                "pool " + name + " is still paused or routes to a former primary"));
     }
 }

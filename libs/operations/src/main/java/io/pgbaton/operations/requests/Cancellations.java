@@ -35,23 +35,19 @@ record Cancellations(RequestClient client) {
         // by its type.
         OperationType named =
                 OperationType.labeled(target)
-                        .filter(
-                                type ->
-                                        type == OperationType.SWITCHOVER
-                                                || type == OperationType.RESTART)
+                        .filter(type ->
+                                type == OperationType.SWITCHOVER || type == OperationType.RESTART)
                         .orElse(null);
         OperationRecord known =
                 named != null
                         ? client.record(named, requester)
                         : client.log()
                                 .find(target)
-                                .orElseThrow(
-                                        () ->
-                                                new RequestFailedException(
-                                                        RequestFailedException.Kind.NOT_FOUND,
-                                                        "cluster %s has no operation %s"
-                                                                .formatted(
-                                                                        client.cluster(), target)));
+                                .orElseThrow(() ->
+                                        new RequestFailedException(
+                                                RequestFailedException.Kind.NOT_FOUND,
+                                                "cluster %s has no operation %s"
+                                                        .formatted(client.cluster(), target)));
         if (named == OperationType.RESTART) {
             RunByPatroni.refuseIfPatroni(
                     client.store(), client.cluster(), RestartRequests.WITH_PATRONI);
@@ -85,17 +81,12 @@ record Cancellations(RequestClient client) {
                 key,
                 request ->
                         Optional.of(request)
-                                .filter(
-                                        found ->
-                                                (named != null || found.id().equals(target))
-                                                        && !(options.ifNotStarted()
-                                                                && found.wasStarted()))
-                                .flatMap(
-                                        found ->
-                                                canceled(
-                                                        found,
-                                                        requester.author(),
-                                                        options.ifNotStarted())),
+                                .filter(found ->
+                                        (named != null || found.id().equals(target))
+                                                && !(options.ifNotStarted() && found.wasStarted()))
+                                .flatMap(found ->
+                                        canceled(
+                                                found, requester.author(), options.ifNotStarted())),
                 tooLate);
     }
 

@@ -56,27 +56,25 @@ public final class EtcdOperations implements ClusterOperations {
      */
     public OperationRecord submitOnce(OperationRequest request, Requester requester) {
         return earlierAttempt(requester)
-                .orElseGet(
-                        () -> {
-                            try {
-                                return start(request, requester);
-                            } catch (RequestFailedException e) {
-                                // The conflicting request may be a concurrent attempt.
-                                return earlierAttempt(requester).orElseThrow(() -> e);
-                            }
-                        });
+                .orElseGet(() -> {
+                    try {
+                        return start(request, requester);
+                    } catch (RequestFailedException e) {
+                        // The conflicting request may be a concurrent attempt.
+                        return earlierAttempt(requester).orElseThrow(() -> e);
+                    }
+                });
     }
 
     private Optional<OperationRecord> earlierAttempt(Requester requester) {
         return log.fingerprint(requester.id())
-                .map(
-                        fingerprint -> {
-                            if (!fingerprint.equals(requester.fingerprint())) {
-                                throw RequestFailedException.invalid(
-                                        "this Idempotency-Key was already used for a different request; use a new key for each operation");
-                            }
-                            return get(requester.id());
-                        });
+                .map(fingerprint -> {
+                    if (!fingerprint.equals(requester.fingerprint())) {
+                        throw RequestFailedException.invalid(
+                                "this Idempotency-Key was already used for a different request; use a new key for each operation");
+                    }
+                    return get(requester.id());
+                });
     }
 
     private OperationRecord start(OperationRequest request, Requester requester) {
@@ -100,12 +98,11 @@ public final class EtcdOperations implements ClusterOperations {
     public OperationRecord get(String id) {
         OperationRecord operation =
                 log.find(id)
-                        .orElseThrow(
-                                () ->
-                                        new RequestFailedException(
-                                                RequestFailedException.Kind.NOT_FOUND,
-                                                "cluster %s has no operation %s; see: pgbaton audit"
-                                                        .formatted(cluster, id)));
+                        .orElseThrow(() ->
+                                new RequestFailedException(
+                                        RequestFailedException.Kind.NOT_FOUND,
+                                        "cluster %s has no operation %s; see: pgbaton audit"
+                                                .formatted(cluster, id)));
         return operation.hasEnded() ? operation : operation.withProgress(progress(operation));
     }
 

@@ -85,16 +85,14 @@ record FailoverRequests(RequestClient client) {
         ForcedFailoverRequest checked =
                 client.log()
                         .find(id)
-                        .filter(
-                                found ->
-                                        found.is(OperationType.FAILOVER)
-                                                && found.dryRun()
-                                                && found.result() == OperationResult.SUCCEEDED)
-                        .orElseThrow(
-                                () ->
-                                        RequestFailedException.invalid(
-                                                "accept must be the ID of a successful dry run of a forced failover of "
-                                                        + client.cluster()))
+                        .filter(found ->
+                                found.is(OperationType.FAILOVER)
+                                        && found.dryRun()
+                                        && found.result() == OperationResult.SUCCEEDED)
+                        .orElseThrow(() ->
+                                RequestFailedException.invalid(
+                                        "accept must be the ID of a successful dry run of a forced failover of "
+                                                + client.cluster()))
                         .request(ForcedFailoverRequest.class);
         FailoverReport report = Objects.requireNonNull(checked.report());
         // The confirmations in the dry run apply only to the primary that it has reported on.

@@ -84,15 +84,13 @@ record RequestClient(Store store, String cluster, InstantSource clock) {
                             .formatted(noun, cluster, known.author(), advice.apply(known)));
         }
         return log().submit(operation, requester, key, before, request)
-                .orElseThrow(
-                        () ->
-                                new RequestFailedException(
-                                        "another %s of %s was requested at the same time; check it with %s"
-                                                .formatted(
-                                                        noun,
-                                                        cluster,
-                                                        RequestHandler.of(operation)
-                                                                .statusCommand)));
+                .orElseThrow(() ->
+                        new RequestFailedException(
+                                "another %s of %s was requested at the same time; check it with %s"
+                                        .formatted(
+                                                noun,
+                                                cluster,
+                                                RequestHandler.of(operation).statusCommand)));
     }
 
     /**
@@ -148,13 +146,12 @@ record RequestClient(Store store, String cluster, InstantSource clock) {
     static Duration duration(String field, String text, Duration least, Duration most) {
         return Quantity.lenientDuration(text)
                 .filter(length -> length.compareTo(least) >= 0 && length.compareTo(most) <= 0)
-                .orElseThrow(
-                        () ->
-                                RequestFailedException.invalid(
-                                        "%s must be a duration between %s and %s"
-                                                .formatted(
-                                                        field,
-                                                        Quantity.format(least),
-                                                        Quantity.format(most))));
+                .orElseThrow(() ->
+                        RequestFailedException.invalid(
+                                "%s must be a duration between %s and %s"
+                                        .formatted(
+                                                field,
+                                                Quantity.format(least),
+                                                Quantity.format(most))));
     }
 }

@@ -197,22 +197,17 @@ public final class RestoreRequests {
                 .filter(node -> node.promotable() && there.contains(node.name()))
                 .map(ClusterSpec.Node::name)
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new RequestFailedException(
-                                        "no promotable node is left to become the primary"));
+                .orElseThrow(() ->
+                        new RequestFailedException(
+                                "no promotable node is left to become the primary"));
     }
 
     private Epoch newest(ClusterSnapshot snapshot) {
         String cluster = snapshot.cluster();
         Stream<Epoch> pools =
                 requests.store().list(Key.poolsPrefix(cluster)).entries().stream()
-                        .map(
-                                entry ->
-                                        requests.store()
-                                                .read(entry, AppliedPool.class)
-                                                .value()
-                                                .epoch());
+                        .map(entry ->
+                                requests.store().read(entry, AppliedPool.class).value().epoch());
         Stream<Epoch> begun =
                 snapshot.values(Key.epochsPrefix(cluster), EpochRecord.class).stream()
                         .map(EpochRecord::epoch);
@@ -317,12 +312,11 @@ public final class RestoreRequests {
                         found ->
                                 found.filter(known -> !known.hasEnded())
                                         .map(change)
-                                        .orElseThrow(
-                                                () ->
-                                                        new RequestFailedException(
-                                                                "no restore of "
-                                                                        + requests.cluster()
-                                                                        + " is pending")))
+                                        .orElseThrow(() ->
+                                                new RequestFailedException(
+                                                        "no restore of "
+                                                                + requests.cluster()
+                                                                + " is pending")))
                 .request(Restoration.class);
     }
 }

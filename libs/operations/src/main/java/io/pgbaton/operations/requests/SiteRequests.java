@@ -45,11 +45,10 @@ public final class SiteRequests {
         return DeclaredFile.of(requests.store(), requests.cluster())
                 .read()
                 .map(ClusterSpec::sites)
-                .orElseThrow(
-                        () ->
-                                new RequestFailedException(
-                                        "the cluster file of %s has no spec.sites; see docs/operate/sites.md for how to add a second site"
-                                                .formatted(requests.cluster())));
+                .orElseThrow(() ->
+                        new RequestFailedException(
+                                "the cluster file of %s has no spec.sites; see docs/operate/sites.md for how to add a second site"
+                                        .formatted(requests.cluster())));
     }
 
     /**

@@ -97,10 +97,9 @@ public final class UpgradeRequests {
         for (ClusterSpec.Node node : next.nodes()) {
             if (spec.node(node.name()).isPresent()
                     || spec.nodes().stream()
-                            .anyMatch(
-                                    present ->
-                                            present.host().equals(node.host())
-                                                    && present.port() == node.port())) {
+                            .anyMatch(present ->
+                                    present.host().equals(node.host())
+                                            && present.port() == node.port())) {
                 throw new RequestFailedException(
                         "%s (%s:%d) is already in use; the new side's nodes need their own names and addresses"
                                 .formatted(node.name(), node.host(), node.port()));
@@ -111,10 +110,9 @@ public final class UpgradeRequests {
                 && restart.equals(spec.restart())
                 && restart.command().stream().noneMatch(word -> word.contains("{node}"))
                 && next.nodes().stream()
-                        .anyMatch(
-                                node ->
-                                        spec.nodes().stream()
-                                                .anyMatch(old -> old.host().equals(node.host())))) {
+                        .anyMatch(node ->
+                                spec.nodes().stream()
+                                        .anyMatch(old -> old.host().equals(node.host())))) {
             throw new RequestFailedException(
                     "restart.command would also restart the active servers; include the version in it, as in postgresql@17-main, or {node}");
         }
@@ -149,11 +147,10 @@ public final class UpgradeRequests {
                 .filter(node -> !node.host().equals(busy))
                 .findFirst()
                 .map(ClusterSpec.Node::name)
-                .orElseThrow(
-                        () ->
-                                new RequestFailedException(
-                                        "the new side needs a promotable node on a different host than the current primary "
-                                                + primary));
+                .orElseThrow(() ->
+                        new RequestFailedException(
+                                "the new side needs a promotable node on a different host than the current primary "
+                                        + primary));
     }
 
     /** Returns the latest upgrade, or empty if there has been none. */

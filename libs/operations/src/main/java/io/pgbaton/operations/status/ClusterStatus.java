@@ -85,10 +85,8 @@ public record ClusterStatus(
         boolean standbys = nodes.stream().anyMatch(node -> node.role() == NodeRole.STANDBY);
         boolean primary =
                 nodes.stream()
-                        .anyMatch(
-                                node ->
-                                        node.role().isPrimary()
-                                                || node.role() == NodeRole.OLD_PRIMARY);
+                        .anyMatch(node ->
+                                node.role().isPrimary() || node.role() == NodeRole.OLD_PRIMARY);
         return !quorum && standbys && !primary
                 ? Optional.of(
                         "No node accepts writes: Patroni demotes its leader when etcd is unavailable,"

@@ -37,9 +37,8 @@ final class CurrentFailureForecast {
         boolean behind =
                 store.get(Key.putBack(cluster)).isPresent()
                         || store.get(Key.refusal(cluster))
-                                .filter(
-                                        refusal ->
-                                                refusal.value().veto().equals(Refusal.ETCD_BEHIND))
+                                .filter(refusal ->
+                                        refusal.value().veto().equals(Refusal.ETCD_BEHIND))
                                 .isPresent();
         if (behind) {
             return noFailover(topology, true, "etcd has older data than the nodes");

@@ -260,16 +260,10 @@ public record Headline(Tone tone, String text) {
                 status.nodes().stream()
                         .filter(node -> node.role().isPrimary())
                         .findFirst()
-                        .map(
-                                node ->
-                                        "The health-monitors see "
-                                                + node.node()
-                                                + " accepting writes. ")
-                        .orElseGet(
-                                () ->
-                                        status.demotionExplanation()
-                                                .map(text -> text + " ")
-                                                .orElse(""));
+                        .map(node ->
+                                "The health-monitors see " + node.node() + " accepting writes. ")
+                        .orElseGet(() ->
+                                status.demotionExplanation().map(text -> text + " ").orElse(""));
         return seen
                 + "etcd has no quorum: pgbaton cannot promote or demote any node, so no failover is"
                 + " possible. Start the etcd members.";

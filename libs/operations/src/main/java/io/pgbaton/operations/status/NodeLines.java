@@ -74,10 +74,8 @@ public final class NodeLines {
         Map<String, List<NodeObserved>> byNode = new TreeMap<>();
         if (spec != null) {
             spec.nodes()
-                    .forEach(
-                            n ->
-                                    observations.put(
-                                            n.name(), new NodeObservations(List.of(), 0, now)));
+                    .forEach(n ->
+                            observations.put(n.name(), new NodeObservations(List.of(), 0, now)));
         }
         seen.forEach(o -> byNode.computeIfAbsent(o.node(), n -> new ArrayList<>()).add(o));
         long seeing = seen.stream().map(NodeObserved::vantage).distinct().count();
@@ -99,11 +97,10 @@ public final class NodeLines {
 
     private List<ClusterStatus.NodeLine> lines(@Nullable ClusterSpec spec) {
         List<ClusterStatus.NodeLine> lines = new ArrayList<>();
-        observations.forEach(
-                (node, observed) -> {
-                    ClusterSpec.Node declared = spec == null ? null : spec.node(node).orElse(null);
-                    lines.add(line(node, declared, observed, spec));
-                });
+        observations.forEach((node, observed) -> {
+            ClusterSpec.Node declared = spec == null ? null : spec.node(node).orElse(null);
+            lines.add(line(node, declared, observed, spec));
+        });
         return lines;
     }
 
@@ -224,12 +221,11 @@ public final class NodeLines {
         List<String> writable =
                 observations.entrySet().stream()
                         .filter(e -> e.getValue().responds())
-                        .filter(
-                                e ->
-                                        e.getValue()
-                                                .lastReportedState()
-                                                .filter(s -> !s.inRecovery() && !s.readOnly())
-                                                .isPresent())
+                        .filter(e ->
+                                e.getValue()
+                                        .lastReportedState()
+                                        .filter(s -> !s.inRecovery() && !s.readOnly())
+                                        .isPresent())
                         .map(Map.Entry::getKey)
                         .toList();
         return writable.size() == 1 ? writable.getFirst() : null;

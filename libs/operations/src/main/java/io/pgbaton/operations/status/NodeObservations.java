@@ -100,17 +100,15 @@ final class NodeObservations {
     /** Returns the duration of a long start or stop, with the server's own description of it. */
     private String slowRestart() {
         return fresh.stream()
-                .filter(
-                        o ->
-                                o.outcome() == ProbeOutcome.RESTARTING
-                                        && o.outcomeAgeMillis() >= SLOW_THRESHOLD.toMillis())
+                .filter(o ->
+                        o.outcome() == ProbeOutcome.RESTARTING
+                                && o.outcomeAgeMillis() >= SLOW_THRESHOLD.toMillis())
                 .max(Comparator.comparingLong(NodeObserved::outcomeAgeMillis))
-                .map(
-                        o ->
-                                ", for %d s%s"
-                                        .formatted(
-                                                o.outcomeAgeMillis() / 1000,
-                                                o.detail() == null ? "" : ": " + o.detail()))
+                .map(o ->
+                        ", for %d s%s"
+                                .formatted(
+                                        o.outcomeAgeMillis() / 1000,
+                                        o.detail() == null ? "" : ": " + o.detail()))
                 .orElse("");
     }
 

@@ -44,11 +44,8 @@ public record PlacementForecast(Store store, String cluster) {
         List<Loss> losses = new ArrayList<>(decided.losses());
         store.get(key())
                 .map(Versioned::value)
-                .map(
-                        stored ->
-                                stored.epoch().equals(decided.epoch())
-                                        ? stored.losses()
-                                        : List.of(UNKNOWN))
+                .map(stored ->
+                        stored.epoch().equals(decided.epoch()) ? stored.losses() : List.of(UNKNOWN))
                 .ifPresent(more -> losses.addAll(1, more));
         return new FailureForecast(decided.epoch(), losses);
     }

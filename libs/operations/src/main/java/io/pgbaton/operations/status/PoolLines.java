@@ -109,11 +109,10 @@ final class PoolLines {
                 .filter(Objects::nonNull)
                 .filter(logins -> logins.outcome() != ProbeOutcome.ANSWERED)
                 .findFirst()
-                .map(
-                        logins ->
-                                new PoolCondition(
-                                        logins.ownOnly() ? Kind.REJECTS_MONITOR : Kind.NO_LOGINS,
-                                        ": " + logins.detail() + leads + remarks))
+                .map(logins ->
+                        new PoolCondition(
+                                logins.ownOnly() ? Kind.REJECTS_MONITOR : Kind.NO_LOGINS,
+                                ": " + logins.detail() + leads + remarks))
                 .orElseGet(() -> new PoolCondition(Kind.SERVING, leads + remarks));
     }
 }

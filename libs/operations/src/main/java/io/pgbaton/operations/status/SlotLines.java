@@ -56,20 +56,19 @@ record SlotLines(
             return List.of();
         }
         return decoding.slots().stream()
-                .map(
-                        slot -> {
-                            String reason =
-                                    slotProblem(slot)
-                                            .or(() -> primaryProblem(primary, decoding))
-                                            .or(() -> standbyProblem(slot.name(), primary))
-                                            .orElse(null);
-                            return new SlotLine(
-                                    slot.name(),
-                                    reason == null
-                                            ? SlotLine.State.SYNCHRONIZED
-                                            : SlotLine.State.NOT_SYNCHRONIZED,
-                                    reason);
-                        })
+                .map(slot -> {
+                    String reason =
+                            slotProblem(slot)
+                                    .or(() -> primaryProblem(primary, decoding))
+                                    .or(() -> standbyProblem(slot.name(), primary))
+                                    .orElse(null);
+                    return new SlotLine(
+                            slot.name(),
+                            reason == null
+                                    ? SlotLine.State.SYNCHRONIZED
+                                    : SlotLine.State.NOT_SYNCHRONIZED,
+                            reason);
+                })
                 .toList();
     }
 
@@ -111,17 +110,13 @@ record SlotLines(
                 .filter(ClusterSpec.Node::promotable)
                 .map(ClusterSpec.Node::name)
                 .filter(node -> !node.equals(topology.primary()))
-                .filter(
-                        node ->
-                                topology.voters().contains(node)
-                                        || isStreaming(node)
-                                        || primary.senders().stream()
-                                                .anyMatch(sender -> sender.name().equals(node)))
-                .flatMap(
-                        node ->
-                                copyProblem(node, slot, primary)
-                                        .map(why -> node + " " + why)
-                                        .stream())
+                .filter(node ->
+                        topology.voters().contains(node)
+                                || isStreaming(node)
+                                || primary.senders().stream()
+                                        .anyMatch(sender -> sender.name().equals(node)))
+                .flatMap(node ->
+                        copyProblem(node, slot, primary).map(why -> node + " " + why).stream())
                 .findFirst();
     }
 

@@ -179,14 +179,13 @@ public final class StatusReader {
 
     private void ask(List<String> addresses) {
         Map<String, MonitorReport> reports = monitors.ask(addresses);
-        reports.forEach(
-                (address, report) -> {
-                    nodes.addAll(report.nodes());
-                    pools.addAll(report.pools());
-                    if (report.trouble() != null) {
-                        notes.add("monitor " + address + " " + report.trouble());
-                    }
-                });
+        reports.forEach((address, report) -> {
+            nodes.addAll(report.nodes());
+            pools.addAll(report.pools());
+            if (report.trouble() != null) {
+                notes.add("monitor " + address + " " + report.trouble());
+            }
+        });
     }
 
     private @Nullable ClusterSpec spec(Store store, String cluster) {
@@ -310,12 +309,9 @@ public final class StatusReader {
         }
         monitors.forEach((v, alive) -> lines.put(v, List.copyOf(alive.keySet())));
         return lines.entrySet().stream()
-                .map(
-                        e ->
-                                new ClusterStatus.VantageLine(
-                                        e.getKey(),
-                                        e.getValue(),
-                                        anySigns(monitors.get(e.getKey()))))
+                .map(e ->
+                        new ClusterStatus.VantageLine(
+                                e.getKey(), e.getValue(), anySigns(monitors.get(e.getKey()))))
                 .toList();
     }
 

@@ -63,10 +63,9 @@ final class RepeatedPrechecks {
             boolean once = sought.precheck().hasQueryFor(Scope.CLUSTER);
             for (String database : once ? List.of(ControlSession.DATABASE) : databases) {
                 side.ask(database, sought.precheck().query()).firstColumn().stream()
-                        .map(
-                                name ->
-                                        SchemaChanges.qualifyWithDatabase(
-                                                database, sought.called().formatted(name)))
+                        .map(name ->
+                                SchemaChanges.qualifyWithDatabase(
+                                        database, sought.called().formatted(name)))
                         .forEach(name -> found.add(new Difference(Difference.Kind.OBSTACLE, name)));
             }
         }

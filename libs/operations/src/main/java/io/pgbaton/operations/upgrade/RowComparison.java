@@ -251,18 +251,16 @@ public final class RowComparison {
                 doubts.values().stream().flatMap(List::stream).mapToLong(Doubt::cost).sum()
                         > LAST_MILLIS;
         List<Difference> found = new ArrayList<>();
-        doubts.forEach(
-                (database, own) ->
-                        own.stream()
-                                .filter(doubt -> doubt.other() || late)
-                                .map(
-                                        doubt ->
-                                                new Difference(
-                                                        doubt.other()
-                                                                ? Difference.Kind.OTHER_ROWS
-                                                                : Difference.Kind.UNPROVEN,
-                                                        name(database, doubt.table())))
-                                .forEach(found::add));
+        doubts.forEach((database, own) ->
+                own.stream()
+                        .filter(doubt -> doubt.other() || late)
+                        .map(doubt ->
+                                new Difference(
+                                        doubt.other()
+                                                ? Difference.Kind.OTHER_ROWS
+                                                : Difference.Kind.UNPROVEN,
+                                        name(database, doubt.table())))
+                        .forEach(found::add));
         return found;
     }
 
@@ -289,11 +287,10 @@ public final class RowComparison {
         List<Piece> again = sums(serving, database, different);
         String verdicts =
                 ours.stream()
-                        .map(
-                                piece ->
-                                        !different.contains(piece)
-                                                ? "equal"
-                                                : again.contains(piece) ? "other" : "moving")
+                        .map(piece ->
+                                !different.contains(piece)
+                                        ? "equal"
+                                        : again.contains(piece) ? "other" : "moving")
                         .collect(Collectors.joining(",", "{", "}"));
         serving.ask(
                 database,
@@ -332,12 +329,11 @@ public final class RowComparison {
 
     private static List<Piece> pieces(Rows rows) {
         return IntStream.range(0, rows.size())
-                .mapToObj(
-                        row ->
-                                new Piece(
-                                        rows.text(row, "relation"),
-                                        rows.text(row, "number"),
-                                        rows.get(row, "sum")))
+                .mapToObj(row ->
+                        new Piece(
+                                rows.text(row, "relation"),
+                                rows.text(row, "number"),
+                                rows.get(row, "sum")))
                 .toList();
     }
 

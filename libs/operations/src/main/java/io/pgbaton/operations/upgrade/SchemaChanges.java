@@ -68,11 +68,8 @@ record SchemaChanges(
                         .blockingDifferences(follows);
         for (String database : databases) {
             names(follower, database, "unsubscribed")
-                    .forEach(
-                            name ->
-                                    found.add(
-                                            new Difference(
-                                                    Difference.Kind.LEFT_OUT, "rows of " + name)));
+                    .forEach(name ->
+                            found.add(new Difference(Difference.Kind.LEFT_OUT, "rows of " + name)));
         }
         found.addAll(RepeatedPrechecks.between(databases, serving, follower));
         if (all) {

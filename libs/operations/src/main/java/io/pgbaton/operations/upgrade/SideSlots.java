@@ -43,7 +43,8 @@ public record SideSlots(List<Slot> slots, String held) {
                    coalesce(wal_status = 'lost', false) as lost, active, confirmed_flush_lsn as confirmed,
                    %s as invalidation
               from pg_replication_slots s where slot_name ~ %s and confirmed_flush_lsn is not null
-             order by database""";
+             order by database\
+            """;
 
     /**
      * Tests whether {@code pgbaton_upgrade.following()} exists. An earlier release of pgbaton did
@@ -174,13 +175,9 @@ public record SideSlots(List<Slot> slots, String held) {
         Rows rows = follower.ask(ControlSession.DATABASE, FOLLOWING);
         return IntStream.range(0, rows.size())
                 .filter(row -> holds(rows, row))
-                .mapToObj(
-                        row ->
-                                "%s cannot apply the changes of database %s: %s"
-                                        .formatted(
-                                                name,
-                                                rows.get(row, "database"),
-                                                rows.get(row, "words")))
+                .mapToObj(row ->
+                        "%s cannot apply the changes of database %s: %s"
+                                .formatted(name, rows.get(row, "database"), rows.get(row, "words")))
                 .collect(Collectors.joining("; "));
     }
 

@@ -69,13 +69,11 @@ final class Templates {
             SchemaChanges.unequal(
                             sums(serving, database, "changes(" + Sql.literal(there.get()) + ")"),
                             sums(follower, database, "changes(" + Sql.literal(here.get()) + ")"))
-                    .forEach(
-                            name ->
-                                    found.add(
-                                            new Difference(
-                                                    Kind.CHANGED,
-                                                    SchemaChanges.qualifyWithDatabase(
-                                                            database, name))));
+                    .forEach(name ->
+                            found.add(
+                                    new Difference(
+                                            Kind.CHANGED,
+                                            SchemaChanges.qualifyWithDatabase(database, name))));
             found.addAll(rows(database, serving, follower));
         }
         return found;
@@ -86,17 +84,16 @@ final class Templates {
         Map<String, String> here = sums(serving, database, "contents()");
         Map<String, String> there = sums(follower, database, "contents()");
         List<Difference> found = new ArrayList<>();
-        here.forEach(
-                (table, sum) -> {
-                    String name = RowComparison.name(database, table);
-                    // A table that the other side lacks is already reported as a catalog change.
-                    String other = there.getOrDefault(table, sum);
-                    if (sum.isEmpty() || other.isEmpty()) {
-                        found.add(new Difference(Kind.UNSEEN, name));
-                    } else if (!sum.equals(other)) {
-                        found.add(new Difference(Kind.CHANGED, name));
-                    }
-                });
+        here.forEach((table, sum) -> {
+            String name = RowComparison.name(database, table);
+            // A table that the other side lacks is already reported as a catalog change.
+            String other = there.getOrDefault(table, sum);
+            if (sum.isEmpty() || other.isEmpty()) {
+                found.add(new Difference(Kind.UNSEEN, name));
+            } else if (!sum.equals(other)) {
+                found.add(new Difference(Kind.CHANGED, name));
+            }
+        });
         return found;
     }
 

@@ -219,13 +219,12 @@ public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
 
     private static String ask(CopyServer server, String user, String database, String query) {
         return server.tryQuery(user, database, query)
-                .orElseThrow(
-                        () ->
-                                new BackupException(
-                                        "a query on the copy failed in database "
-                                                + Sql.literal(database)
-                                                + ": "
-                                                + server.startupError()));
+                .orElseThrow(() ->
+                        new BackupException(
+                                "a query on the copy failed in database "
+                                        + Sql.literal(database)
+                                        + ": "
+                                        + server.startupError()));
     }
 
     private static String folder(ServerPrograms programs) {

@@ -160,12 +160,10 @@ class EtcdLossPlannerTest {
 
     private AdoptionPlan plan(Epoch known) {
         Map<String, NodeRecords> records = new TreeMap<>();
-        facts.forEach(
-                (node, f) ->
-                        records.put(
-                                node,
-                                new NodeRecords(
-                                        f.build(), markers.getOrDefault(node, SECOND), named)));
+        facts.forEach((node, f) ->
+                records.put(
+                        node,
+                        new NodeRecords(f.build(), markers.getOrDefault(node, SECOND), named)));
         return EtcdLossPlanner.plan(new SurveyOfThree().spec(1), records, unreachable, known);
     }
 

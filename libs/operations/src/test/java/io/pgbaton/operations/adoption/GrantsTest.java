@@ -78,10 +78,9 @@ class GrantsTest {
         // Then
         assertThat(grants)
                 .extracting(Grants.Grant::statement)
-                .noneMatch(
-                        s ->
-                                s.matches(
-                                        ".*(unusable_files|pg_ident|test_replication_login|locate_server|library_files|pg_checkpoint to ctl).*"));
+                .noneMatch(s ->
+                        s.matches(
+                                ".*(unusable_files|pg_ident|test_replication_login|locate_server|library_files|pg_checkpoint to ctl).*"));
     }
 
     @Test

@@ -47,15 +47,14 @@ final class SurveyOfThree {
                 "orders",
                 ClusterSpec.Engine.STREAMING,
                 IntStream.rangeClosed(1, 3)
-                        .mapToObj(
-                                i ->
-                                        new ClusterSpec.Node(
-                                                "pg" + i,
-                                                "10.0.0." + i,
-                                                5432,
-                                                "eu",
-                                                100,
-                                                !neverPromoted.contains("pg" + i)))
+                        .mapToObj(i ->
+                                new ClusterSpec.Node(
+                                        "pg" + i,
+                                        "10.0.0." + i,
+                                        5432,
+                                        "eu",
+                                        100,
+                                        !neverPromoted.contains("pg" + i)))
                         .toList(),
                 new ClusterSpec.Credentials(
                         role, role, new ClusterSpec.Replication("repl", Path.of("/pgpass"))),

@@ -57,10 +57,8 @@ class AlertBoardTest {
         successor.open(alert("warning", "one is missing, still", NOON.plusSeconds(60)));
 
         // Then
-        await().untilAsserted(
-                        () ->
-                                assertThat(stored().map(FiringAlert::text))
-                                        .contains("one is missing, still"));
+        await().untilAsserted(() ->
+                assertThat(stored().map(FiringAlert::text)).contains("one is missing, still"));
         assertThat(stored().map(FiringAlert::since)).contains(NOON);
         assertThat(published).hasSize(1);
     }
@@ -76,14 +74,11 @@ class AlertBoardTest {
         // Then
         await().untilAsserted(
                         () -> assertThat(stored().map(FiringAlert::severity)).contains("critical"));
-        await().untilAsserted(
-                        () ->
-                                assertThat(published.getLast())
-                                        .isInstanceOfSatisfying(
-                                                AlertOpened.class,
-                                                last ->
-                                                        assertThat(last.severity())
-                                                                .isEqualTo("critical")));
+        await().untilAsserted(() ->
+                assertThat(published.getLast())
+                        .isInstanceOfSatisfying(
+                                AlertOpened.class,
+                                last -> assertThat(last.severity()).isEqualTo("critical")));
     }
 
     @Test

@@ -18,10 +18,9 @@ class NodeSurveyTest {
     @TempDir Path directory;
 
     private final NodeSurvey survey =
-            new NodeSurvey(
-                    (address, login, timeout) -> {
-                        throw new AssertionError("asked " + address);
-                    });
+            new NodeSurvey((address, login, timeout) -> {
+                throw new AssertionError("asked " + address);
+            });
 
     @Test
     void shouldReportAMissingPasswordFile() {

@@ -43,16 +43,15 @@ class IdentificationModelTest {
     static Stream<Case> cases() {
         List<String> nodes = List.of("pg1", "pg2", "pg3");
         return IntStream.range(0, 64)
-                .mapToObj(
-                        bits ->
-                                new Case(
-                                        (bits & 8) == 0 ? "pg1" : "pg2",
-                                        IntStream.range(0, 3)
-                                                .filter(i -> (bits & (1 << i)) != 0)
-                                                .mapToObj(nodes::get)
-                                                .collect(Collectors.toSet()),
-                                        (bits & 16) != 0,
-                                        (bits & 32) != 0));
+                .mapToObj(bits ->
+                        new Case(
+                                (bits & 8) == 0 ? "pg1" : "pg2",
+                                IntStream.range(0, 3)
+                                        .filter(i -> (bits & (1 << i)) != 0)
+                                        .mapToObj(nodes::get)
+                                        .collect(Collectors.toSet()),
+                                (bits & 16) != 0,
+                                (bits & 32) != 0));
     }
 
     @ParameterizedTest

@@ -171,9 +171,8 @@ final class Scene {
                 .forEach(server -> server.position += 100);
         running.stream()
                 .filter(Simulated::streams)
-                .forEach(
-                        server ->
-                                server.position = Objects.requireNonNull(server.upstream).position);
+                .forEach(server ->
+                        server.position = Objects.requireNonNull(server.upstream).position);
     }
 
     private Server open(NodeAddress address) throws NodeException {

@@ -22,37 +22,37 @@ class HbaDifferencesTest {
             delimiter = '|',
             textBlock =
                     """
-            # Clients would be locked out.
-            host all m all md5; host orders app 10.1.0.0/16 md5 | host all m all md5 | unfit
-            host all all 10.0.0.0/8 md5 | host all app all reject; host all all 10.0.0.0/8 md5 | unfit
-            host all app all md5; host all all all reject | host all all all reject; host all app all md5 | unfit
-            host all app 10.1.0.0/16 md5 | host all app 10.2.0.0/16 md5 | unfit
-            host all app all md5 | host postgres app all md5 | unfit
-            host sameuser all all md5; host all m all md5 | host all m all md5 | unfit
-            host all app web.example.org md5; host all all 127.0.0.1/32 md5 | host all all 127.0.0.1/32 md5 | unfit
-            # Some clients might be, or they would be checked differently.
-            host all app 10.0.0.0/8 md5 | host all app 10.0.0.0/9 md5 | weak
-            host all app all md5 | host all app 10.3.0.7/32 reject; host all app all md5 | weak
-            host all app all md5 | host all app all scram-sha-256 | weak
-            host all app all md5 | host all app all trust | weak
-            host all app all ldap ldapserver=a | host all app all ldap ldapserver=b | weak
-            local all app peer; host all m all md5 | host all m all md5 | weak
-            host all app all reject; host all all all md5 | host all all all md5 | weak
-            host replication r 10.9.9.9/32 md5; host all m all md5 | host all m all md5 | weak
-            # Only the server can resolve names.
-            host all app 10.1.0.0/16 md5 | host all app samenet md5 | unknown
-            host all app web.example.org md5 | host all app 10.0.0.0/8 md5 | unknown
-            # The same effect, or a difference that is normal.
-            host all app all md5; host all m all md5 | host all m&app all md5 | same
-            host all app 10.0.0.0/8 md5 | host all app 10.0.0.0/9 md5; host all app 10.128.0.0/9 md5 | same
-            host all app 10.1.0.0/16 md5 | host all all all md5 | same
-            host all app all scram-sha-256 | host all app all md5 | same
-            host all app all md5; host all dropped all md5; host gone all all md5 | host all app all md5 | same
-            host all m 10.0.0.2/32 md5 | host all m 10.0.0.1/32 md5 | same
-            host all m 10.0.0.1/32 md5 | host all m 10.0.0.2/32 md5 | same
-            host replication r 10.0.0.0/24 md5 | host replication r 10.0.0.1/32 md5 | same
-            host all app samenet md5 | host all app samenet md5; host all m all md5 | same
-            """)
+                    # Clients would be locked out.
+                    host all m all md5; host orders app 10.1.0.0/16 md5 | host all m all md5 | unfit
+                    host all all 10.0.0.0/8 md5 | host all app all reject; host all all 10.0.0.0/8 md5 | unfit
+                    host all app all md5; host all all all reject | host all all all reject; host all app all md5 | unfit
+                    host all app 10.1.0.0/16 md5 | host all app 10.2.0.0/16 md5 | unfit
+                    host all app all md5 | host postgres app all md5 | unfit
+                    host sameuser all all md5; host all m all md5 | host all m all md5 | unfit
+                    host all app web.example.org md5; host all all 127.0.0.1/32 md5 | host all all 127.0.0.1/32 md5 | unfit
+                    # Some clients might be, or they would be checked differently.
+                    host all app 10.0.0.0/8 md5 | host all app 10.0.0.0/9 md5 | weak
+                    host all app all md5 | host all app 10.3.0.7/32 reject; host all app all md5 | weak
+                    host all app all md5 | host all app all scram-sha-256 | weak
+                    host all app all md5 | host all app all trust | weak
+                    host all app all ldap ldapserver=a | host all app all ldap ldapserver=b | weak
+                    local all app peer; host all m all md5 | host all m all md5 | weak
+                    host all app all reject; host all all all md5 | host all all all md5 | weak
+                    host replication r 10.9.9.9/32 md5; host all m all md5 | host all m all md5 | weak
+                    # Only the server can resolve names.
+                    host all app 10.1.0.0/16 md5 | host all app samenet md5 | unknown
+                    host all app web.example.org md5 | host all app 10.0.0.0/8 md5 | unknown
+                    # The same effect, or a difference that is normal.
+                    host all app all md5; host all m all md5 | host all m&app all md5 | same
+                    host all app 10.0.0.0/8 md5 | host all app 10.0.0.0/9 md5; host all app 10.128.0.0/9 md5 | same
+                    host all app 10.1.0.0/16 md5 | host all all all md5 | same
+                    host all app all scram-sha-256 | host all app all md5 | same
+                    host all app all md5; host all dropped all md5; host gone all all md5 | host all app all md5 | same
+                    host all m 10.0.0.2/32 md5 | host all m 10.0.0.1/32 md5 | same
+                    host all m 10.0.0.1/32 md5 | host all m 10.0.0.2/32 md5 | same
+                    host replication r 10.0.0.0/24 md5 | host replication r 10.0.0.1/32 md5 | same
+                    host all app samenet md5 | host all app samenet md5; host all m all md5 | same
+                    """)
     void shouldCompareTheFilesByTheirEffect(String primary, String standby, String verdict) {
         // Given
         nodes.primary.admits(primary);

@@ -80,14 +80,12 @@ class LoginFitnessTest {
         // Then
         assertThat(found)
                 .singleElement()
-                .satisfies(
-                        defect -> {
-                            assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.STUCK);
-                            assertThat(defect.text())
-                                    .endsWith(
-                                            "select pg_terminate_backend(7),"
-                                                    + " pg_terminate_backend(8)");
-                        });
+                .satisfies(defect -> {
+                    assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.STUCK);
+                    assertThat(defect.text())
+                            .endsWith(
+                                    "select pg_terminate_backend(7)," + " pg_terminate_backend(8)");
+                });
     }
 
     private List<ReadinessFinding> found(NodeFitness.Login... logins) {

@@ -25,16 +25,16 @@ class PoolClientAccessTest {
             delimiter = '|',
             textBlock =
                     """
-            host all all 10.0.0.0/8 md5 | false
-            host all app all reject; host all all 10.0.0.0/8 md5 | true
-            host all m 10.0.0.0/8 md5 | true
-            host all m 10.0.0.0/8 md5; host all app 10.6.0.0/16 md5 | true
-            host all m 10.0.0.0/8 md5; hostssl all app 10.0.0.0/8 md5 | true
-            host all m 10.0.0.0/8 md5; host all app samenet md5 | false
-            # The primary sees the pool at another address.
-            host all m&app 192.168.0.1/32 md5 | false
-            host all m 192.168.0.1/32 md5 | true
-            """)
+                    host all all 10.0.0.0/8 md5 | false
+                    host all app all reject; host all all 10.0.0.0/8 md5 | true
+                    host all m 10.0.0.0/8 md5 | true
+                    host all m 10.0.0.0/8 md5; host all app 10.6.0.0/16 md5 | true
+                    host all m 10.0.0.0/8 md5; hostssl all app 10.0.0.0/8 md5 | true
+                    host all m 10.0.0.0/8 md5; host all app samenet md5 | false
+                    # The primary sees the pool at another address.
+                    host all m&app 192.168.0.1/32 md5 | false
+                    host all m 192.168.0.1/32 md5 | true
+                    """)
     void shouldEvaluateTheFileForThePoolsAddress(String lines, boolean refused) {
         // Given
         primary.admits(lines);
@@ -59,14 +59,13 @@ class PoolClientAccessTest {
     void shouldReportAnExpiredPasswordUnlessThatIsDeclared() {
         assertThat(defect("", true))
                 .get()
-                .satisfies(
-                        defect -> {
-                            assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.URGENT);
-                            assertThat(defect.text())
-                                    .startsWith(
-                                            "refuses new logins of role app to database orders through pool rw")
-                                    .contains("expired");
-                        });
+                .satisfies(defect -> {
+                    assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.URGENT);
+                    assertThat(defect.text())
+                            .startsWith(
+                                    "refuses new logins of role app to database orders through pool rw")
+                            .contains("expired");
+                });
         assertThat(defect("  allowedDifferences: ['login:app']\n", true)).isEmpty();
     }
 

@@ -23,13 +23,13 @@ class ReplicationLoginsTest {
             delimiter = '|',
             textBlock =
                     """
-            FATAL:  password authentication failed for user "r" | the role's current password
-            fe_sendauth: no password supplied | mode 0600
-            FATAL:  pg_hba.conf rejects replication connection | correct pg_hba.conf
-            FATAL:  number of requested standby connections exceeds "max_wal_senders" | raise max_wal_senders
-            SSL error: sslv3 alert certificate expired | check the certificates
-            No route to host | the network
-            """)
+                    FATAL:  password authentication failed for user "r" | the role's current password
+                    fe_sendauth: no password supplied | mode 0600
+                    FATAL:  pg_hba.conf rejects replication connection | correct pg_hba.conf
+                    FATAL:  number of requested standby connections exceeds "max_wal_senders" | raise max_wal_senders
+                    SSL error: sslv3 alert certificate expired | check the certificates
+                    No route to host | the network
+                    """)
     void shouldBlockANodeThatAnotherCannotLogInTo(String error, String remedy) {
         // When
         Readiness found =

@@ -19,34 +19,34 @@ class SettingDifferencesTest {
             delimiter = '|',
             textBlock =
                     """
-            timezone | Europe/Berlin | UTC | weak
-            timezone | Etc/UTC | UTC | same
-            datestyle | ISO, MDY | iso,mdy | same
-            datestyle | ISO, MDY | ISO, DMY | weak
-            lc_numeric | en_US.UTF-8 | en_US.utf8 | same
-            lc_numeric | en_US.UTF-8 | de_DE.UTF-8 | weak
-            statement_timeout | 0 | 30000ms | weak
-            fsync | on | off | weak
-            fsync | off | on | same
-            zero_damaged_pages | off | on | weak
-            synchronous_commit | on | local | weak
-            synchronous_commit | on | remote_apply | same
-            temp_file_limit | -1 | 1024kB | weak
-            temp_file_limit | 1024kB | -1 | same
-            ssl | on | off | weak
-            ssl | off | on | same
-            ssl_ca_file | root.crt | '' | same
-            listen_addresses | 10.0.0.1 | 10.0.0.2 | same
-            listen_addresses | localhost,10.0.0.1 | 0.0.0.0 | same
-            listen_addresses | * | 10.0.0.2 | weak
-            listen_addresses | localhost, 10.0.0.1 | 10.0.0.2 | weak
-            listen_addresses | 10.0.0.1,10.1.0.1 | 10.0.0.2 | weak
-            listen_addresses | * | localhost | unfit
-            shared_preload_libraries | pg_cron, pgaudit | pgaudit | weak
-            shared_preload_libraries | "$libdir/pg_cron.so",libpqwalreceiver | pgaudit,pg_cron | same
-            cron.database_name | orders | postgres | weak
-            pg_stat_statements.max | 5000 | 1000 | same
-            """)
+                    timezone | Europe/Berlin | UTC | weak
+                    timezone | Etc/UTC | UTC | same
+                    datestyle | ISO, MDY | iso,mdy | same
+                    datestyle | ISO, MDY | ISO, DMY | weak
+                    lc_numeric | en_US.UTF-8 | en_US.utf8 | same
+                    lc_numeric | en_US.UTF-8 | de_DE.UTF-8 | weak
+                    statement_timeout | 0 | 30000ms | weak
+                    fsync | on | off | weak
+                    fsync | off | on | same
+                    zero_damaged_pages | off | on | weak
+                    synchronous_commit | on | local | weak
+                    synchronous_commit | on | remote_apply | same
+                    temp_file_limit | -1 | 1024kB | weak
+                    temp_file_limit | 1024kB | -1 | same
+                    ssl | on | off | weak
+                    ssl | off | on | same
+                    ssl_ca_file | root.crt | '' | same
+                    listen_addresses | 10.0.0.1 | 10.0.0.2 | same
+                    listen_addresses | localhost,10.0.0.1 | 0.0.0.0 | same
+                    listen_addresses | * | 10.0.0.2 | weak
+                    listen_addresses | localhost, 10.0.0.1 | 10.0.0.2 | weak
+                    listen_addresses | 10.0.0.1,10.1.0.1 | 10.0.0.2 | weak
+                    listen_addresses | * | localhost | unfit
+                    shared_preload_libraries | pg_cron, pgaudit | pgaudit | weak
+                    shared_preload_libraries | "$libdir/pg_cron.so",libpqwalreceiver | pgaudit,pg_cron | same
+                    cron.database_name | orders | postgres | weak
+                    pg_stat_statements.max | 5000 | 1000 | same
+                    """)
     void shouldReportWhatClientsOrDurabilityDependOn(
             String name, String primary, String standby, String verdict) {
         // Given
@@ -77,12 +77,12 @@ class SettingDifferencesTest {
             delimiter = '|',
             textBlock =
                     """
-            off | (disabled) | archive_mode is 'off'
-            on | '' | archive_command is empty
-            on | /bin/true | archive_command differs
-            on | KEY=secret push --stanza=test --config=/etc/db2.conf /srv/b/%p | archive_command differs
-            always | KEY=secret push  --stanza=main --config=/etc/db2.conf /srv/b/%p |
-            """)
+                    off | (disabled) | archive_mode is 'off'
+                    on | '' | archive_command is empty
+                    on | /bin/true | archive_command differs
+                    on | KEY=secret push --stanza=test --config=/etc/db2.conf /srv/b/%p | archive_command differs
+                    always | KEY=secret push  --stanza=main --config=/etc/db2.conf /srv/b/%p |
+                    """)
     void shouldCompareHowWalIsArchived(String mode, String command, @Nullable String finding) {
         // Given
         nodes.set("archive_mode", "on", mode);

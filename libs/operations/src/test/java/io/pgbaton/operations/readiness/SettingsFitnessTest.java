@@ -45,13 +45,12 @@ class SettingsFitnessTest {
         // Then
         assertThat(found(1))
                 .singleElement()
-                .satisfies(
-                        defect -> {
-                            assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.WEAK);
-                            assertThat(defect.text())
-                                    .startsWith(name + " is set")
-                                    .endsWith("alter system set " + name + " = ''");
-                        });
+                .satisfies(defect -> {
+                    assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.WEAK);
+                    assertThat(defect.text())
+                            .startsWith(name + " is set")
+                            .endsWith("alter system set " + name + " = ''");
+                });
     }
 
     @Test
@@ -175,12 +174,11 @@ class SettingsFitnessTest {
         // Then
         assertThat(found(3))
                 .singleElement()
-                .satisfies(
-                        defect -> {
-                            assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.STUCK);
-                            assertThat(defect.text())
-                                    .startsWith(name + " is set on the server's command line");
-                        });
+                .satisfies(defect -> {
+                    assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.STUCK);
+                    assertThat(defect.text())
+                            .startsWith(name + " is set on the server's command line");
+                });
     }
 
     @ParameterizedTest
@@ -244,11 +242,10 @@ class SettingsFitnessTest {
         // Then
         assertThat(Stream.of(1, 2, 3).flatMap(number -> found(number).stream()))
                 .hasSize(3)
-                .allSatisfy(
-                        defect ->
-                                assertThat(defect.text())
-                                        .contains(
-                                                "to lower max_connections, restart the primary pg1 first"));
+                .allSatisfy(defect ->
+                        assertThat(defect.text())
+                                .contains(
+                                        "to lower max_connections, restart the primary pg1 first"));
     }
 
     @Test

@@ -105,10 +105,9 @@ class BackInTimeModelTest {
             assertThat(reached(gone).keySet())
                     .filteredOn(world -> world.order() == State.DONE)
                     .isNotEmpty()
-                    .allSatisfy(
-                            world ->
-                                    assertThat(world.nodes().values())
-                                            .noneMatch(node -> node.runs() && !node.restored()));
+                    .allSatisfy(world ->
+                            assertThat(world.nodes().values())
+                                    .noneMatch(node -> node.runs() && !node.restored()));
         }
     }
 
@@ -118,12 +117,9 @@ class BackInTimeModelTest {
         // Given
         Map<World, List<World>> reached = reached(Set.of());
         Map<World, List<World>> before = new HashMap<>();
-        reached.forEach(
-                (world, next) ->
-                        next.forEach(
-                                later ->
-                                        before.computeIfAbsent(later, _ -> new ArrayList<>())
-                                                .add(world)));
+        reached.forEach((world, next) ->
+                next.forEach(
+                        later -> before.computeIfAbsent(later, _ -> new ArrayList<>()).add(world)));
 
         // When
         Set<World> saved = new HashSet<>();
@@ -202,11 +198,10 @@ class BackInTimeModelTest {
     /** Returns whether another node is running with the restored data. */
     private static boolean copyable(World world, String name) {
         return world.nodes().entrySet().stream()
-                .anyMatch(
-                        other ->
-                                !other.getKey().equals(name)
-                                        && other.getValue().runs()
-                                        && other.getValue().restored());
+                .anyMatch(other ->
+                        !other.getKey().equals(name)
+                                && other.getValue().runs()
+                                && other.getValue().restored());
     }
 
     private static Node decided(World world, String name, Node node) {
@@ -234,22 +229,21 @@ class BackInTimeModelTest {
     private static Map<String, RestoreProgress> reportedProgress(World world) {
         Map<String, RestoreProgress> reported = new HashMap<>();
         world.nodes()
-                .forEach(
-                        (name, node) -> {
-                            if (node.reported() != null) {
-                                reported.put(
+                .forEach((name, node) -> {
+                    if (node.reported() != null) {
+                        reported.put(
+                                name,
+                                new RestoreProgress(
                                         name,
-                                        new RestoreProgress(
-                                                name,
-                                                "this",
-                                                node.reported(),
-                                                Promise.NONE,
-                                                "",
-                                                0,
-                                                NOW,
-                                                null));
-                            }
-                        });
+                                        "this",
+                                        node.reported(),
+                                        Promise.NONE,
+                                        "",
+                                        0,
+                                        NOW,
+                                        null));
+                    }
+                });
         return reported;
     }
 

@@ -141,12 +141,10 @@ class RestoreActionTest {
     private static @Nullable RestoreAction next(
             String node, String restored, Restoration restoration, Map<String, Step> steps) {
         Map<String, RestoreProgress> reported = new HashMap<>();
-        steps.forEach(
-                (name, step) ->
-                        reported.put(
-                                name,
-                                new RestoreProgress(
-                                        name, restoration.id(), step, OLD, "", 0, NOW, null)));
+        steps.forEach((name, step) ->
+                reported.put(
+                        name,
+                        new RestoreProgress(name, restoration.id(), step, OLD, "", 0, NOW, null)));
         return RestoreAction.of(node, restored, true, restoration, reported, ALL, "pg1")
                 .orElse(null);
     }

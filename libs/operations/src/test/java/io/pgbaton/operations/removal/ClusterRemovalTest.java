@@ -103,10 +103,8 @@ class ClusterRemovalTest {
         declare(PATRONI);
         store.put(Key.decider(ORDERS), new Member("c1", "c1:8082", NOW));
         ClusterRemoval removal =
-                removal(
-                        () ->
-                                store.put(Key.recovery(ORDERS), FAILOVER)
-                                        .delete(Key.decider(ORDERS)));
+                removal(() ->
+                        store.put(Key.recovery(ORDERS), FAILOVER).delete(Key.decider(ORDERS)));
 
         // When, Then
         assertThatThrownBy(() -> removal.remove("ann", "test"))
@@ -122,11 +120,10 @@ class ClusterRemovalTest {
         declare(PATRONI);
         store.put(Key.decider(ORDERS), new Member("c1", "c1:8082", NOW));
         ClusterRemoval removal =
-                removal(
-                        () -> {
-                            declare(PATRONI);
-                            store.delete(Key.decider(ORDERS));
-                        });
+                removal(() -> {
+                    declare(PATRONI);
+                    store.delete(Key.decider(ORDERS));
+                });
 
         // When, Then
         assertThatThrownBy(() -> removal.remove("ann", "test"))

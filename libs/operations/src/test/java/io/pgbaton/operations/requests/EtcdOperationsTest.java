@@ -41,22 +41,18 @@ class EtcdOperationsTest {
 
     @Test
     void shouldSubmitNoRequestForAnUndeclaredNode() {
-        assertThatThrownBy(
-                        () ->
-                                operations.submit(
-                                        Switchover.of(null, false, "pg3", null, null), "ann"))
+        assertThatThrownBy(() ->
+                        operations.submit(Switchover.of(null, false, "pg3", null, null), "ann"))
                 .hasMessageStartingWith("pg3 is not in the cluster file of orders");
         assertThat(store.applied()).isZero();
     }
 
     @Test
     void shouldRefuseARequestForAnotherEpoch() {
-        assertThatThrownBy(
-                        () ->
-                                operations.submit(
-                                        new Switchover(
-                                                null, false, null, null, null, false, null, 7L),
-                                        "ann"))
+        assertThatThrownBy(() ->
+                        operations.submit(
+                                new Switchover(null, false, null, null, null, false, null, 7L),
+                                "ann"))
                 .hasMessageContaining("not 7");
         assertThat(store.applied()).isZero();
     }
@@ -113,10 +109,8 @@ class EtcdOperationsTest {
         String second = operations.submit(SWITCHOVER, "ann").id();
 
         // When, Then
-        assertThatThrownBy(
-                        () ->
-                                operations.submit(
-                                        new OperationRequest.Cancel(null, first, false), "bob"))
+        assertThatThrownBy(() ->
+                        operations.submit(new OperationRequest.Cancel(null, first, false), "bob"))
                 .hasMessageContaining("can no longer be canceled");
         assertThat(operations.get(first).result()).isEqualTo(OperationResult.CANCELED);
         assertThat(operations.get(second).result()).isEqualTo(OperationResult.PENDING);
@@ -164,12 +158,10 @@ class EtcdOperationsTest {
                                         .get(dryRun.id())
                                         .request(ForcedFailoverRequest.class)
                                         .report())));
-        assertThatThrownBy(
-                        () ->
-                                operations.submit(
-                                        new OperationRequest.Failover(
-                                                null, true, null, false, null),
-                                        "eve"))
+        assertThatThrownBy(() ->
+                        operations.submit(
+                                new OperationRequest.Failover(null, true, null, false, null),
+                                "eve"))
                 .hasMessageContaining("already requested by bob");
         now = NOON.plus(Duration.ofMinutes(16));
         assertThatThrownBy(() -> operations.submit(accept, "bob"))

@@ -65,16 +65,15 @@ class UpgradeRequestsTest {
         ClusterSpec spec = ClusterSpecReader.readStored(FILE);
 
         // When, Then
-        assertThatThrownBy(
-                        () ->
-                                upgrades.start(
-                                        by("ann"),
-                                        spec,
-                                        "pg1",
-                                        next,
-                                        ClusterSpecReader.readStored(next),
-                                        17,
-                                        18))
+        assertThatThrownBy(() ->
+                        upgrades.start(
+                                by("ann"),
+                                spec,
+                                "pg1",
+                                next,
+                                ClusterSpecReader.readStored(next),
+                                17,
+                                18))
                 .isInstanceOf(RequestFailedException.class)
                 .hasMessageContaining(reported);
         assertThat(store.get(KEY)).isEmpty();
@@ -89,16 +88,15 @@ class UpgradeRequestsTest {
         String next = new UpgradeClusterFile(17, 18).file(file);
 
         // When, Then
-        assertThatThrownBy(
-                        () ->
-                                upgrades.start(
-                                        by("ann"),
-                                        ClusterSpecReader.readStored(file),
-                                        "pg1",
-                                        next,
-                                        ClusterSpecReader.readStored(next),
-                                        17,
-                                        18))
+        assertThatThrownBy(() ->
+                        upgrades.start(
+                                by("ann"),
+                                ClusterSpecReader.readStored(file),
+                                "pg1",
+                                next,
+                                ClusterSpecReader.readStored(next),
+                                17,
+                                18))
                 .hasMessageContaining("postgresql@17-main");
     }
 

@@ -37,14 +37,13 @@ class DifferenceTest {
 
         // Then
         assertThat(Difference.describeUnaccepted(found, List.of("role ann"), "switchback"))
-                .hasValueSatisfying(
-                        why ->
-                                assertThat(why)
-                                        .contains(
-                                                "not replicated, and were made on only one side: view public.totals in orders;",
-                                                "make them on the other side")
-                                        .endsWith(
-                                                "pgbaton major-upgrade switchback --agree 'view public.totals in orders'"));
+                .hasValueSatisfying(why ->
+                        assertThat(why)
+                                .contains(
+                                        "not replicated, and were made on only one side: view public.totals in orders;",
+                                        "make them on the other side")
+                                .endsWith(
+                                        "pgbaton major-upgrade switchback --agree 'view public.totals in orders'"));
     }
 
     @Test
@@ -58,10 +57,8 @@ class DifferenceTest {
 
         // Then
         assertThat(Difference.describeUnaccepted(many, List.of(), "switchover"))
-                .hasValueSatisfying(
-                        why ->
-                                assertThat(why)
-                                        .contains(
-                                                ": table public.late, function ", " and 11 more;"));
+                .hasValueSatisfying(why ->
+                        assertThat(why)
+                                .contains(": table public.late, function ", " and 11 more;"));
     }
 }

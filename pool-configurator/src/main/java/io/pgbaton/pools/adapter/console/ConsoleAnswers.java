@@ -75,16 +75,15 @@ final class ConsoleAnswers {
 
     static List<PoolUse> pools(Rows rows) {
         return IntStream.range(0, rows.size())
-                .mapToObj(
-                        row ->
-                                new PoolUse(
-                                        rows.textOrEmpty(row, "database"),
-                                        number(rows.textOrEmpty(row, "cl_waiting")),
-                                        number(rows.textOrEmpty(row, "sv_active")),
-                                        number(rows.textOrEmpty(row, "sv_idle"))
-                                                + number(rows.textOrEmpty(row, "sv_used"))
-                                                + number(rows.textOrEmpty(row, "sv_tested")),
-                                        number(rows.textOrEmpty(row, "sv_login"))))
+                .mapToObj(row ->
+                        new PoolUse(
+                                rows.textOrEmpty(row, "database"),
+                                number(rows.textOrEmpty(row, "cl_waiting")),
+                                number(rows.textOrEmpty(row, "sv_active")),
+                                number(rows.textOrEmpty(row, "sv_idle"))
+                                        + number(rows.textOrEmpty(row, "sv_used"))
+                                        + number(rows.textOrEmpty(row, "sv_tested")),
+                                number(rows.textOrEmpty(row, "sv_login"))))
                 .toList();
     }
 
@@ -127,10 +126,9 @@ final class ConsoleAnswers {
                         .allMatch(database -> database != null && database.paused())
                 && IntStream.range(0, servers.size())
                         .filter(row -> names.contains(servers.textOrEmpty(row, "database")))
-                        .allMatch(
-                                row ->
-                                        isReplication(servers, row)
-                                                || sessionPools.contains(poolKey(servers, row)));
+                        .allMatch(row ->
+                                isReplication(servers, row)
+                                        || sessionPools.contains(poolKey(servers, row)));
     }
 
     /** Returns the key of a row's pool, which consists of its database and user. */

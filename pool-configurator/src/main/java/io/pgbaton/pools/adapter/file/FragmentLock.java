@@ -33,12 +33,11 @@ record FragmentLock(FileChannel channel) implements Closeable {
         Path path = file.resolveSibling("." + file.getFileName() + ".lock");
         return Wait.every(Duration.ofMillis(1))
                 .until(TIMEOUT, () -> Optional.ofNullable(tryTake(path)), Optional::isPresent)
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "timed out waiting for another process to release the lock "
-                                                + path
-                                                + "; check whether a pool-configurator is frozen"));
+                .orElseThrow(() ->
+                        new IOException(
+                                "timed out waiting for another process to release the lock "
+                                        + path
+                                        + "; check whether a pool-configurator is frozen"));
     }
 
     /** Locks the given lock file, or returns null if it is already locked. */

@@ -112,13 +112,9 @@ public record HostsFile(Path file, Path system) {
         List<String> words = Arrays.asList(line.replaceFirst("#.*", "").strip().split("\\s+"));
         List<String> kept =
                 words.stream()
-                        .filter(
-                                word ->
-                                        entries.stream()
-                                                .noneMatch(
-                                                        entry ->
-                                                                entry.name()
-                                                                        .equalsIgnoreCase(word)))
+                        .filter(word ->
+                                entries.stream()
+                                        .noneMatch(entry -> entry.name().equalsIgnoreCase(word)))
                         .toList();
         if (kept.size() == words.size()) {
             return line;

@@ -102,16 +102,14 @@ public final class PcpPgpool implements Pgpool {
 
     @Override
     public boolean writesTo(Target target) throws ConsoleFailure {
-        return ask(
-                pcp -> {
-                    for (PgpoolBackend backend : known(pcp.settings())) {
-                        if (backend.node().equals(target.node())
-                                && pcp.usesAsPrimary(backend.id())) {
-                            return true;
-                        }
-                    }
-                    return false;
-                });
+        return ask(pcp -> {
+            for (PgpoolBackend backend : known(pcp.settings())) {
+                if (backend.node().equals(target.node()) && pcp.usesAsPrimary(backend.id())) {
+                    return true;
+                }
+            }
+            return false;
+        });
     }
 
     @Override
@@ -123,11 +121,9 @@ public final class PcpPgpool implements Pgpool {
     public Set<String> manuallyDetached(List<PgpoolBackend> backends, Set<String> well)
             throws ConsoleFailure {
         Map<Integer, DetachInfo> departures =
-                ask(
-                        pcp ->
-                                pcp.detachments(
-                                        backends.stream().map(PgpoolBackend::id).toList(),
-                                        premature));
+                ask(pcp ->
+                        pcp.detachments(
+                                backends.stream().map(PgpoolBackend::id).toList(), premature));
         return backends.stream()
                 .filter(b -> takenOut(departures.get(b.id()), well.contains(b.node())))
                 .map(PgpoolBackend::node)
@@ -150,20 +146,18 @@ public final class PcpPgpool implements Pgpool {
 
     @Override
     public void attach(int backend) throws ConsoleFailure {
-        ask(
-                pcp -> {
-                    pcp.attach(backend);
-                    return backend;
-                });
+        ask(pcp -> {
+            pcp.attach(backend);
+            return backend;
+        });
     }
 
     @Override
     public void detach(int backend) throws ConsoleFailure {
-        ask(
-                pcp -> {
-                    pcp.detach(backend);
-                    return backend;
-                });
+        ask(pcp -> {
+            pcp.detach(backend);
+            return backend;
+        });
     }
 
     /**
@@ -172,35 +166,29 @@ public final class PcpPgpool implements Pgpool {
      */
     @Override
     public void replace(List<Integer> detach, int attach) throws ConsoleFailure {
-        ask(
-                pcp -> {
-                    for (int backend : detach) {
-                        pcp.detach(backend);
-                    }
-                    pcp.attach(attach);
-                    return attach;
-                });
+        ask(pcp -> {
+            for (int backend : detach) {
+                pcp.detach(backend);
+            }
+            pcp.attach(attach);
+            return attach;
+        });
     }
 
     @Override
     public void setPrimary(int backend) throws ConsoleFailure {
-        ask(
-                pcp -> {
-                    pcp.setPrimary(backend);
-                    return backend;
-                });
+        ask(pcp -> {
+            pcp.setPrimary(backend);
+            return backend;
+        });
     }
 
     private List<PgpoolBackend> known(PgpoolSettings settings) {
         KnownBackends known = new KnownBackends(nodes, settings.backends(), pcp.host(), addresses);
         return known.backends().stream()
-                .flatMap(
-                        b ->
-                                known.node(b).stream()
-                                        .map(
-                                                n ->
-                                                        new PgpoolBackend(
-                                                                b.id(), n.name(), b.attached())))
+                .flatMap(b ->
+                        known.node(b).stream()
+                                .map(n -> new PgpoolBackend(b.id(), n.name(), b.attached())))
                 .toList();
     }
 

@@ -31,11 +31,12 @@ public final class SessionThroughPgpool {
      */
     private static String reachedNodeQuery(String identified) {
         return """
-            /*NO LOAD BALANCE*/ SELECT pg_is_in_recovery() AS recovering, \
-            CASE WHEN NOT pg_is_in_recovery() THEN \
-            substr(pg_walfile_name(pg_current_wal_insert_lsn()), 1, 8) END AS timeline, \
-            %s AS identified, s.application_name AS standby \
-            FROM (VALUES (1)) AS one LEFT JOIN pg_stat_replication AS s ON s.state = 'streaming'"""
+        /*NO LOAD BALANCE*/ SELECT pg_is_in_recovery() AS recovering, \
+        CASE WHEN NOT pg_is_in_recovery() THEN \
+        substr(pg_walfile_name(pg_current_wal_insert_lsn()), 1, 8) END AS timeline, \
+        %s AS identified, s.application_name AS standby \
+        FROM (VALUES (1)) AS one LEFT JOIN pg_stat_replication AS s ON s.state = 'streaming'\
+        """
                 .formatted(identified);
     }
 

@@ -61,12 +61,11 @@ class DiskFragmentTest {
             int first = i;
             writers.add(
                     Thread.ofPlatform()
-                            .start(
-                                    () -> {
-                                        for (int e = 0; e < 20; e++) {
-                                            replace(disk, 1 + (first * 7 + e * 13) % 40);
-                                        }
-                                    }));
+                            .start(() -> {
+                                for (int e = 0; e < 20; e++) {
+                                    replace(disk, 1 + (first * 7 + e * 13) % 40);
+                                }
+                            }));
         }
         for (Thread writer : writers) {
             writer.join();
