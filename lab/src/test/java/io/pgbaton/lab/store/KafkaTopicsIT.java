@@ -38,7 +38,6 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.utils.SecurityUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -258,10 +257,7 @@ class KafkaTopicsIT {
                         .toList();
         assertThat(rows).isNotEmpty();
         for (var row : rows) {
-            grant(
-                    SecurityUtils.resourceType(row.group(1).equals("topic") ? "Topic" : "Group"),
-                    row.group(2),
-                    row.group(3));
+            grant(ResourceType.fromString(row.group(1)), row.group(2), row.group(3));
         }
     }
 
@@ -269,7 +265,8 @@ class KafkaTopicsIT {
             throws Exception {
         int before = acls();
         for (String name : operations) {
-            AclOperation operation = SecurityUtils.operation(name);
+            AclOperation operation =
+                    AclOperation.fromString(name.replaceAll("(?<=.)(?=[A-Z])", "_"));
             AclBinding acl =
                     new AclBinding(
                             new ResourcePattern(type, prefix, PatternType.PREFIXED),
