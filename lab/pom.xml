@@ -270,7 +270,7 @@
                     <artifactItem>
                       <groupId>org.keycloak</groupId>
                       <artifactId>keycloak-quarkus-dist</artifactId>
-                      <version>26.8.4</version>
+                      <version>26.7.3</version>
                       <type>tar.gz</type>
                       <destFileName>keycloak.tar.gz</destFileName>
                       <outputDirectory>${project.build.directory}</outputDirectory>
