@@ -8,22 +8,24 @@ import java.util.List;
  */
 public final class Table {
 
-    private final List<String> heads;
-    private final List<Boolean> right;
+    private final List<String> headings;
+    private final List<Boolean> rightAligned;
     private final List<List<String>> rows = new ArrayList<>();
 
     /** Creates a table with these column headings. A leading {@code >} right-aligns the column. */
-    public Table(String... heads) {
-        this.heads =
-                List.of(heads).stream().map(h -> h.startsWith(">") ? h.substring(1) : h).toList();
-        this.right = List.of(heads).stream().map(h -> h.startsWith(">")).toList();
+    public Table(String... headings) {
+        this.headings =
+                List.of(headings).stream()
+                        .map(h -> h.startsWith(">") ? h.substring(1) : h)
+                        .toList();
+        this.rightAligned = List.of(headings).stream().map(h -> h.startsWith(">")).toList();
     }
 
     /** Adds a row, which must have one cell per column. */
     public Table row(String... cells) {
-        if (cells.length != heads.size()) {
+        if (cells.length != headings.size()) {
             throw new IllegalArgumentException(
-                    cells.length + " cells, " + heads.size() + " columns");
+                    cells.length + " cells, " + headings.size() + " columns");
         }
         rows.add(List.of(cells));
         return this;
@@ -32,14 +34,14 @@ public final class Table {
     @Override
     public String toString() {
         List<Integer> widths = new ArrayList<>();
-        for (int i = 0; i < heads.size(); i++) {
+        for (int i = 0; i < headings.size(); i++) {
             int column = i;
             widths.add(
                     rows.stream()
                             .mapToInt(row -> row.get(column).length())
-                            .reduce(heads.get(i).length(), Math::max));
+                            .reduce(headings.get(i).length(), Math::max));
         }
-        StringBuilder text = new StringBuilder(line(heads, widths));
+        StringBuilder text = new StringBuilder(line(headings, widths));
         for (List<String> row : rows) {
             text.append('\n').append(line(row, widths));
         }
@@ -50,7 +52,7 @@ public final class Table {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < cells.size(); i++) {
             String padding = " ".repeat(widths.get(i) - cells.get(i).length());
-            line.append(right.get(i) ? padding + cells.get(i) : cells.get(i) + padding);
+            line.append(rightAligned.get(i) ? padding + cells.get(i) : cells.get(i) + padding);
             line.append("  ");
         }
         return line.toString().stripTrailing();

@@ -58,7 +58,7 @@ public class GatewayService {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
     private final GatewayConfig config;
-    private final HttpConfig own;
+    private final HttpConfig httpConfig;
     private final TopicReader events;
     private final MeterRegistry meters;
     private final Store store;
@@ -76,7 +76,7 @@ public class GatewayService {
 
     GatewayService(
             GatewayConfig config,
-            HttpConfig own,
+            HttpConfig httpConfig,
             TopicReader events,
             MeterRegistry meters,
             Store store,
@@ -86,7 +86,7 @@ public class GatewayService {
         this.host = host;
         this.port = port;
         this.config = config;
-        this.own = own;
+        this.httpConfig = httpConfig;
         this.events = events;
         this.meters = meters;
         this.store = store;
@@ -98,7 +98,7 @@ public class GatewayService {
         PageFeed feed = new PageFeed(this::compose);
         HttpPost post =
                 new HttpPost(clock, ANSWER_TIMEOUT, System.getenv(), config.page().orElse(null));
-        MonitorClient monitors = new MonitorClient(HttpAccess.of(own));
+        MonitorClient monitors = new MonitorClient(HttpAccess.of(httpConfig));
         StatusBoard statuses = new StatusBoard(mirrored, monitors::fetch, clock);
         SenderElection sender =
                 new SenderElection(

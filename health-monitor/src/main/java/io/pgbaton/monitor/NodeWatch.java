@@ -38,7 +38,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private final NodeObserver observer;
     private final PeriodicTask task;
     private final SilenceRepeater repeater;
-    private final PeriodicTask repeating;
+    private final PeriodicTask periodicTask;
     private @Nullable OutcomeRun run;
     private @Nullable Duration answerLatency;
     private SlowestAnswer slowest = SlowestAnswer.NONE;
@@ -101,7 +101,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
                         this::wake);
         this.task = new PeriodicTask("probe " + cluster + "/" + name(), clock, this);
         this.repeater = new SilenceRepeater(clock);
-        this.repeating = new PeriodicTask("repeat " + cluster + "/" + name(), clock, repeater);
+        this.periodicTask = new PeriodicTask("repeat " + cluster + "/" + name(), clock, repeater);
     }
 
     NodeTarget target() {
@@ -111,7 +111,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     void start() {
         task.start();
         if (SilenceRepeater.neededWith(context.settings())) {
-            repeating.start();
+            periodicTask.start();
         }
     }
 
@@ -324,6 +324,6 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     @Override
     public void close() {
         task.close();
-        repeating.close();
+        periodicTask.close();
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnidentifiedBackoff implements NodeDialer {
 
-    private static final Duration FIRST = Duration.ofMillis(250);
+    private static final Duration FIRST_DELAY = Duration.ofMillis(250);
     private static final Duration MAX_DELAY = Duration.ofSeconds(4);
 
     private final NodeDialer dialer;
@@ -72,7 +72,8 @@ final class UnidentifiedBackoff implements NodeDialer {
             return session;
         } catch (NodeException e) {
             if (e.kind() == NodeException.Kind.UNIDENTIFIED) {
-                Backoff backoff = last == null ? new Backoff(FIRST, MAX_DELAY) : last.backoff();
+                Backoff backoff =
+                        last == null ? new Backoff(FIRST_DELAY, MAX_DELAY) : last.backoff();
                 long until = nanoTime.getAsLong() + backoff.next().toNanos();
                 rejections.put(address.node(), new Rejection(address, e, known, until, backoff));
             } else {

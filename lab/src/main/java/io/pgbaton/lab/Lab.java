@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Lab implements AutoCloseable {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration GOOD_ORDER = Duration.ofSeconds(30);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(30);
 
     private final LabPlan plan;
     private final Consumer<String> progress;
@@ -354,7 +354,7 @@ public final class Lab implements AutoCloseable {
         hosts.on(host)
                 .forEach(server -> processes.signal(server.name(), host, server.stopSignal()));
         ProcessGroup group = hosts.group(host);
-        Await.until("a clean shutdown of " + host, GOOD_ORDER, () -> !group.populated());
+        Await.until("a clean shutdown of " + host, SHUTDOWN_TIMEOUT, () -> !group.populated());
     }
 
     /** Sends a signal to one server, for example KILL to the postmaster alone. */

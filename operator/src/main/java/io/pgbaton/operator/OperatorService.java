@@ -41,13 +41,13 @@ import org.jspecify.annotations.Nullable;
 public class OperatorService {
 
     private static final Logger LOG = Logger.getLogger(OperatorService.class);
-    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
     /**
      * The interval at which the watched pods are checked for shared hosts. This sends no request.
      */
-    private static final Duration PLACEMENT = Duration.ofSeconds(5);
+    private static final Duration PLACEMENT_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final Installation installation;
     private final KubernetesObjects objects;
@@ -115,13 +115,13 @@ public class OperatorService {
                 }
                 Objects.requireNonNull(spread).advance();
                 lastFailure = "";
-                Wait.sleep(PLACEMENT);
+                Wait.sleep(PLACEMENT_CHECK_INTERVAL);
             } catch (RuntimeException e) {
                 if (!e.toString().equals(lastFailure)) {
                     LOG.warnf("the control plane is not ready, retrying cause=%s", e.toString());
                 }
                 lastFailure = e.toString();
-                Wait.sleep(RETRY);
+                Wait.sleep(RETRY_DELAY);
             }
         }
     }

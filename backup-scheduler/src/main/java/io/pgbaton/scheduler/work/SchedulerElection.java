@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class SchedulerElection implements AutoCloseable {
 
     private static final Duration TTL = Duration.ofSeconds(10);
-    private static final Duration GOOD_ORDER = Duration.ofSeconds(8);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(8);
 
     private final LeaderElection election;
 
@@ -93,7 +93,7 @@ public final class SchedulerElection implements AutoCloseable {
             threads.forEach(Thread::interrupt);
             try {
                 for (Thread thread : threads) {
-                    thread.join(GOOD_ORDER);
+                    thread.join(SHUTDOWN_TIMEOUT);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

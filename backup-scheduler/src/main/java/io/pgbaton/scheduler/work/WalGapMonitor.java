@@ -52,7 +52,7 @@ final class WalGapMonitor implements Runnable {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(15);
 
     /** A check that keeps failing for this long raises an alert. */
-    private static final Duration FAILING = Duration.ofMinutes(5);
+    private static final Duration FAILURE_ALERT_DELAY = Duration.ofMinutes(5);
 
     /**
      * The pause after a listing is at least this many times as long, so that a large archive is not
@@ -173,7 +173,9 @@ final class WalGapMonitor implements Runnable {
                     "WAL archive check failed cluster=%s cause=%s",
                     context.cluster(), e.getMessage());
         }
-        if (Duration.between(failingSince, now).compareTo(AlertClock.toRealTime(FAILING)) < 0) {
+        if (Duration.between(failingSince, now)
+                        .compareTo(AlertClock.toRealTime(FAILURE_ALERT_DELAY))
+                < 0) {
             return RETRY_INTERVAL;
         }
         context.alert(

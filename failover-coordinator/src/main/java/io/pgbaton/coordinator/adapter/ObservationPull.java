@@ -33,7 +33,7 @@ public final class ObservationPull implements AutoCloseable {
     /**
      * The clock in a later response is too imprecise: it would make fresh observations seem old.
      */
-    private static final Duration PROMPT = Duration.ofMillis(500);
+    private static final Duration MAX_RESPONSE_TIME = Duration.ofMillis(500);
 
     private final MonitorDirectory directory;
     private final BooleanSupplier deciding;
@@ -127,7 +127,7 @@ public final class ObservationPull implements AutoCloseable {
                         sequences.compute(monitor.address(), (_, _) -> answer.sequence());
                         notBefore.remove(monitor.address());
                         retries.remove(monitor.address());
-                        boolean prompt = System.nanoTime() - asked <= PROMPT.toNanos();
+                        boolean prompt = System.nanoTime() - asked <= MAX_RESPONSE_TIME.toNanos();
                         sink.handleResponse(
                                 monitor.vantage(), prompt ? answer.at() : null, asked, answer);
                     } else {

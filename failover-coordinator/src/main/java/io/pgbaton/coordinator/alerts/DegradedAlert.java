@@ -12,23 +12,23 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
  */
 public final class DegradedAlert {
 
-    private final int asked;
+    private final int configuredStandbys;
     private final Alert alert;
 
     public DegradedAlert(RecoveryContext context) {
-        this.asked = context.spec().durability().synchronousStandbys();
+        this.configuredStandbys = context.spec().durability().synchronousStandbys();
         this.alert = Alert.ofCluster(context, AlertKind.DEGRADED);
     }
 
     /** Raises or clears the alert. Call this method at every check of the current quorum rule. */
     public void check(QuorumRule rule) {
-        if (rule.n() >= asked) {
+        if (rule.n() >= configuredStandbys) {
             alert.clear();
         } else if (rule.synchronous()) {
             alert.raise(
                     Severity.WARNING,
                     "commits wait for only %d of the %d synchronous standbys that the cluster file specifies"
-                            .formatted(rule.n(), asked));
+                            .formatted(rule.n(), configuredStandbys));
         } else {
             alert.raise(
                     Severity.CRITICAL,

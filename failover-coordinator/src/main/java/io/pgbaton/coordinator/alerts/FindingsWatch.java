@@ -20,7 +20,7 @@ final class FindingsWatch {
 
     private final RecoveryContext context;
     private final ComponentWatch componentWatch;
-    private final LastingFindings lasting;
+    private final LastingFindings lastingFindings;
     private final ObsoleteAlerts obsolete;
     private final JournalStore journalStore;
     private final DeciderContext decider;
@@ -37,7 +37,7 @@ final class FindingsWatch {
         this.decider = decider;
         this.context = context;
         this.componentWatch = new ComponentWatch(decider, context.spec(), nanoTime);
-        this.lasting = new LastingFindings(decider.store(), context, nanoTime);
+        this.lastingFindings = new LastingFindings(decider.store(), context, nanoTime);
         this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
 
@@ -72,7 +72,7 @@ final class FindingsWatch {
             Evidence evidence,
             Set<String> following,
             Set<String> reportedElsewhere) {
-        if (lasting.due()) {
+        if (lastingFindings.due()) {
             obsolete.clear(topology);
             List<Finding> found =
                     Findings.of(
@@ -83,7 +83,7 @@ final class FindingsWatch {
                             componentWatch.snapshot(topology, !judgement.refusing().isEmpty()),
                             following,
                             reportedElsewhere);
-            lasting.update(
+            lastingFindings.update(
                     topology.epoch(),
                     found.isEmpty()
                             ? unreplaced(topology)

@@ -18,7 +18,7 @@ public final class FollowerWatch {
     private final DeciderContext decider;
     private final RecoveryContext context;
     private final ComponentWatch componentWatch;
-    private final LastingFindings lasting;
+    private final LastingFindings lastingFindings;
     private final MisroutedPoolAlert pools;
     private final ObsoleteAlerts obsolete;
 
@@ -29,7 +29,7 @@ public final class FollowerWatch {
         this.decider = decider;
         this.context = context;
         this.componentWatch = new ComponentWatch(decider, context.spec(), nanoTime);
-        this.lasting = new LastingFindings(decider.store(), context, nanoTime);
+        this.lastingFindings = new LastingFindings(decider.store(), context, nanoTime);
         this.pools = new MisroutedPoolAlert(decider.cached(), context, nanoTime);
         this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
@@ -52,9 +52,9 @@ public final class FollowerWatch {
 
     /** Raises alerts for the findings that persist, unless the last check was very recent. */
     public void check(Topology followed) {
-        if (lasting.due()) {
+        if (lastingFindings.due()) {
             obsolete.clear(followed);
-            lasting.update(followed.epoch(), findings(followed));
+            lastingFindings.update(followed.epoch(), findings(followed));
             pools.check(followed);
         }
     }

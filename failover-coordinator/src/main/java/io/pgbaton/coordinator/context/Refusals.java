@@ -32,7 +32,7 @@ public final class Refusals {
     static final Duration ALERT_DELAY = Duration.ofSeconds(10);
 
     /** How often the stored refusal is updated with the WAL that remains to be replayed. */
-    private static final Duration REFRESH = Duration.ofSeconds(2);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
 
     private final RecoveryContext context;
     private final JournalStore journalStore;
@@ -69,7 +69,7 @@ public final class Refusals {
         }
         alertIfPersistent(veto, reason, now);
         if (veto == toldVeto && epoch.equals(toldEpoch) && nodes.keySet().equals(reportedNodes)) {
-            if (veto == Veto.WAITING_FOR_REPLAY && now.isAfter(storedAt.plus(REFRESH))) {
+            if (veto == Veto.WAITING_FOR_REPLAY && now.isAfter(storedAt.plus(REFRESH_INTERVAL))) {
                 store(epoch, veto, reason, nodes);
             }
             return;

@@ -32,7 +32,7 @@ final class Failovers {
     private final FleetBudget fleet;
     private final Refusals refusals;
     private final AsyncDataLossEstimate dataLoss = new AsyncDataLossEstimate();
-    private final StuckPrimary stuck;
+    private final StuckPrimary stuckPrimary;
     private final BrokenStorage storage;
     private final UnconfirmedDeath unconfirmed;
     private final Vetoes vetoes;
@@ -51,7 +51,7 @@ final class Failovers {
         this.journalStore = journalStore;
         this.fleet = fleet;
         this.refusals = refusals;
-        this.stuck = new StuckPrimary(context, journalStore, refusals, nanoTime);
+        this.stuckPrimary = new StuckPrimary(context, journalStore, refusals, nanoTime);
         this.storage =
                 new BrokenStorage(context, journalStore, nanoTime, Thread::startVirtualThread);
         this.unconfirmed = new UnconfirmedDeath(context, journalStore, refusals, nanoTime);
@@ -65,7 +65,8 @@ final class Failovers {
      */
     Judgement judge(Topology topology, Evidence evidence) {
         Judgement judgement =
-                Judge.judge(context.spec(), topology, evidence, stuck.reconnecting(topology));
+                Judge.judge(
+                        context.spec(), topology, evidence, stuckPrimary.reconnecting(topology));
         Verdict verdict = judgement.verdict();
         boolean failing =
                 verdict.allowsFailover()
@@ -104,7 +105,7 @@ final class Failovers {
     boolean tryDeclareFailed(Topology topology, Judgement judgement, Evidence evidence) {
         return storage.testOrDeclareFailed(topology, judgement.verdict())
                 || judgement.verdict().allowsFailover()
-                || stuck.redialOrDeclareFailed(
+                || stuckPrimary.redialOrDeclareFailed(
                         topology, judgement, () -> mayRedial(topology, judgement, evidence));
     }
 
@@ -126,7 +127,7 @@ final class Failovers {
      * reconnected.
      */
     boolean vetoed() {
-        return stuck.vetoed();
+        return stuckPrimary.vetoed();
     }
 
     /** Reports why a primary that appears dead is not declared failed. */

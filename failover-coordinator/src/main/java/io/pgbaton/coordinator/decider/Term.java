@@ -55,20 +55,20 @@ final class Term implements Runnable {
     /** How long a new term waits for the monitors' observations before its first verdict. */
     private static final Duration FIRST_OBSERVATION_WAIT = Duration.ofMillis(200);
 
-    private static final Duration KEEP_WARM = Duration.ofSeconds(1);
-    private static final Duration RETRY = Duration.ofMillis(200);
+    private static final Duration WARM_UP_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(200);
 
     private final DeciderContext decider;
     private final Lease lease;
     private final Turns turns;
     private final StepGuard guard;
     private final JournalStore journalStore;
-    private final WarmDialer warm;
+    private final WarmDialer warmDialer;
     private final AlertBoard alerts;
     private final IdentityWatch identities;
     private final RouteWatch routes;
     private final Migrations migrations;
-    private final Backoff adoptions = new Backoff(RETRY, Duration.ofSeconds(3));
+    private final Backoff adoptions = new Backoff(FIRST_RETRY_DELAY, Duration.ofSeconds(3));
     private volatile boolean ended;
     private volatile Runnable progress = () -> {};
 
@@ -77,7 +77,8 @@ final class Term implements Runnable {
     private long retryAt = System.nanoTime();
     private long storeRevision;
     private long warmAt = System.nanoTime();
-    private final long sightedBy = System.nanoTime() + FIRST_OBSERVATION_WAIT.toNanos();
+    private final long firstObservationDeadline =
+            System.nanoTime() + FIRST_OBSERVATION_WAIT.toNanos();
     private boolean idle;
     private boolean waiting;
     private long observedBy = System.nanoTime();
@@ -95,7 +96,7 @@ final class Term implements Runnable {
                     progress.run();
                     leaseGuard.check(step);
                 };
-        this.warm = new WarmDialer(decider.dialer(), System::nanoTime);
+        this.warmDialer = new WarmDialer(decider.dialer(), System::nanoTime);
         this.alerts =
                 new AlertBoard(
                         decider.store(), decider.cluster(), leaderGuard, decider.events()::publish);
@@ -141,7 +142,7 @@ final class Term implements Runnable {
             identities.close();
             routes.close();
             alerts.close();
-            warm.close();
+            warmDialer.close();
             lease.close();
             LOG.infof(
                     "decider term ended cluster=%s token=%d",
@@ -284,7 +285,7 @@ final class Term implements Runnable {
     }
 
     private static void pause() {
-        Wait.sleep(RETRY);
+        Wait.sleep(FIRST_RETRY_DELAY);
     }
 
     private void round() {
@@ -304,7 +305,7 @@ final class Term implements Runnable {
         }
         Engine now = engine(view.get().spec());
         keepWarm(now);
-        RecoveryContext context = decider.recovery(now.spec(), guard, warm, alerts);
+        RecoveryContext context = decider.recovery(now.spec(), guard, warmDialer, alerts);
         identities.startDueChecks(view.get(), context);
         routes.startDueTests(view.get(), context);
         Optional<Topology> topology = journalStore.topology();
@@ -330,7 +331,7 @@ final class Term implements Runnable {
     }
 
     private boolean hasObservations(ClusterSpec spec) {
-        return System.nanoTime() - sightedBy >= 0
+        return System.nanoTime() - firstObservationDeadline >= 0
                 || spec.failover().vantages().stream().noneMatch(decider.evidence()::needsPoll);
     }
 
@@ -338,8 +339,8 @@ final class Term implements Runnable {
         if (System.nanoTime() - warmAt < 0) {
             return;
         }
-        warmAt = System.nanoTime() + KEEP_WARM.toNanos();
-        warm.keep(
+        warmAt = System.nanoTime() + WARM_UP_INTERVAL.toNanos();
+        warmDialer.keep(
                 now.spec().nodes().stream().map(ClusterSpec.Node::address).toList(),
                 now.warmLogins());
     }
@@ -359,7 +360,7 @@ final class Term implements Runnable {
             closeEngine();
             adoptions.reset();
             journalStore.restrictEpochsToSite(spec);
-            RecoveryContext context = decider.recovery(spec, guard, warm, alerts);
+            RecoveryContext context = decider.recovery(spec, guard, warmDialer, alerts);
             current =
                     switch (spec.engine()) {
                         case STREAMING -> streaming(context);
@@ -392,7 +393,7 @@ final class Term implements Runnable {
         if (System.nanoTime() - retryAt < 0) {
             return false;
         }
-        retryAt = System.nanoTime() + RETRY.toNanos();
+        retryAt = System.nanoTime() + FIRST_RETRY_DELAY.toNanos();
         return true;
     }
 }

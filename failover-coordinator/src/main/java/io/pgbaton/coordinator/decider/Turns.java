@@ -101,11 +101,11 @@ public final class Turns {
     private static final class Queue {
         private final SequencedSet<String> waiting = new LinkedHashSet<>();
         private final Map<String, Long> servedSince = new HashMap<>();
-        private final int places;
+        private final int capacity;
         private final Duration length;
 
-        Queue(int places, Duration length) {
-            this.places = places;
+        Queue(int capacity, Duration length) {
+            this.capacity = capacity;
             this.length = length;
         }
 
@@ -122,7 +122,7 @@ public final class Turns {
 
         void advance(long now) {
             servedSince.values().removeIf(since -> now - since >= length.toNanos());
-            while (servedSince.size() < places && !waiting.isEmpty()) {
+            while (servedSince.size() < capacity && !waiting.isEmpty()) {
                 servedSince.put(waiting.removeFirst(), now);
             }
         }

@@ -28,7 +28,7 @@ public record DrainPlan(
      * The part of a pool's {@code query_wait_timeout} that is reserved for the promotion or the
      * rollback, during which clients are still queued.
      */
-    private static final Duration RESERVE = Duration.ofSeconds(10);
+    private static final Duration PROMOTION_RESERVE = Duration.ofSeconds(10);
 
     /**
      * Returns a plan whose pause is short enough that no pool disconnects the clients that it has
@@ -55,7 +55,9 @@ public record DrainPlan(
                             ? usual
                             : longer(
                                     usual,
-                                    longer(queryWait.minus(RESERVE), queryWait.dividedBy(2)));
+                                    longer(
+                                            queryWait.minus(PROMOTION_RESERVE),
+                                            queryWait.dividedBy(2)));
             if (allowed.compareTo(pause) < 0) {
                 pause = allowed;
                 limit =

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Eligibility {
 
     private final String node;
-    private final Map<Objection, String> against = new EnumMap<>(Objection.class);
+    private final Map<Objection, String> objections = new EnumMap<>(Objection.class);
 
     private Eligibility(String node) {
         this.node = node;
@@ -259,12 +259,12 @@ public final class Eligibility {
      * so far.
      */
     public Optional<String> objection() {
-        return against.values().stream().findFirst();
+        return objections.values().stream().findFirst();
     }
 
     private Eligibility require(boolean eligible, Objection objection, Object... details) {
         if (!eligible) {
-            against.put(objection, objection.text(details));
+            objections.put(objection, objection.text(details));
         }
         return this;
     }

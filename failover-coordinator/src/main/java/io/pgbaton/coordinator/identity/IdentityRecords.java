@@ -37,7 +37,7 @@ final class IdentityRecords {
     private final LeaderGuard leaderGuard;
     private final Clock clock;
     private final Key<Identities> key;
-    private final ReentrantLock oneWriter = new ReentrantLock();
+    private final ReentrantLock writeLock = new ReentrantLock();
 
     IdentityRecords(Store store, String cluster, LeaderGuard leaderGuard, Clock clock) {
         this.store = store;
@@ -199,12 +199,12 @@ final class IdentityRecords {
     }
 
     private boolean write(Function<ClusterSnapshot, List<Change<?>>> plan) {
-        oneWriter.lock();
+        writeLock.lock();
         try {
             List<Change<?>> changes = plan.apply(ClusterSnapshot.read(store, cluster));
             return !changes.isEmpty() && store.commit(leaderGuard, changes).isPresent();
         } finally {
-            oneWriter.unlock();
+            writeLock.unlock();
         }
     }
 }

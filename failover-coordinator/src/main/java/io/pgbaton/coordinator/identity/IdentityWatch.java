@@ -49,7 +49,7 @@ public final class IdentityWatch implements AutoCloseable {
 
     private static final Duration INTERVAL_WHILE_DOWN = Duration.ofSeconds(10);
 
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MINIMUM_GAP = Duration.ofMillis(100);
 
     /**
@@ -118,7 +118,7 @@ public final class IdentityWatch implements AutoCloseable {
         if (known == null
                 || known.identities().nodes().keySet().stream()
                         .anyMatch(node -> known.declared().node(node).isEmpty())) {
-            tasks.runInBackground(RECONCILE, RETRY, records::reconcile);
+            tasks.runInBackground(RECONCILE, RETRY_INTERVAL, records::reconcile);
         }
         if (known == null) {
             return;
@@ -150,7 +150,7 @@ public final class IdentityWatch implements AutoCloseable {
             RecoveryContext context) {
         String name = node.name();
         checked.put(name, basis(known, node));
-        timers.postpone(name, RETRY);
+        timers.postpone(name, RETRY_INTERVAL);
         IdentityResult result =
                 new Identification(
                                 (address, login, timeout) ->

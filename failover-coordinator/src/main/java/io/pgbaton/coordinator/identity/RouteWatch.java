@@ -37,7 +37,7 @@ public final class RouteWatch implements AutoCloseable {
     private static final Duration ROUTINE_INTERVAL = Duration.ofSeconds(30);
 
     /** The interval between tests of an unchanged route, each of which logs in to both nodes. */
-    private static final Duration RETEST = Duration.ofMinutes(15);
+    private static final Duration RETEST_INTERVAL = Duration.ofMinutes(15);
 
     private static final Duration FIRST_RETRY = Duration.ofMillis(500);
     private static final Duration MINIMUM_GAP = Duration.ofMillis(100);
@@ -189,7 +189,7 @@ public final class RouteWatch implements AutoCloseable {
                         route);
         if (done) {
             applied.put(pair, wanted);
-            timers.postpone(timer, RETEST);
+            timers.postpone(timer, RETEST_INTERVAL);
         }
         return done;
     }
@@ -206,7 +206,7 @@ public final class RouteWatch implements AutoCloseable {
                 return current;
             }
             if (choice.reaches(current)) {
-                timers.postpone(test, RETEST);
+                timers.postpone(test, RETEST_INTERVAL);
                 return current;
             }
         }

@@ -39,7 +39,7 @@ final class PoolEndpoints {
      * The interval at which the Service's selector is set again while pools are withdrawn. A
      * deployment tool may restore the manifest's selector at any time.
      */
-    private static final Duration REAPPLY = Duration.ofSeconds(5);
+    private static final Duration REAPPLY_INTERVAL = Duration.ofSeconds(5);
 
     private final Store store;
     private final PoolFeed feed;
@@ -101,7 +101,7 @@ final class PoolEndpoints {
             excluding.remove(service);
             pods.excludeWithdrawn(service, exclude);
             excluding.put(service, exclude);
-            timers.postpone(service, REAPPLY);
+            timers.postpone(service, REAPPLY_INTERVAL);
         }
     }
 

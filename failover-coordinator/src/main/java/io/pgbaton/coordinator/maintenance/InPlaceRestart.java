@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class InPlaceRestart {
 
     /** How long the primary may be down after {@code restart.command} has succeeded. */
-    static final Duration STARTUP = Duration.ofSeconds(15);
+    static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(15);
 
     /**
      * How long a primary whose pod is replaced may be declared failed, which includes its shutdown.
@@ -48,7 +48,7 @@ final class InPlaceRestart {
                         AUTHOR,
                         "%s is restarted in place for %s".formatted(primary, request.author()),
                         now,
-                        now.plus(context.restart().maxDuration()).plus(STARTUP)));
+                        now.plus(context.restart().maxDuration()).plus(STARTUP_TIMEOUT)));
     }
 
     /**
@@ -63,14 +63,14 @@ final class InPlaceRestart {
         if (hold == null || now.isAfter(hold.since().plus(MAX_DURATION))) {
             return false;
         }
-        if (!hold.isActiveAt(now.plus(STARTUP))) {
+        if (!hold.isActiveAt(now.plus(STARTUP_TIMEOUT))) {
             requests.hold(
                     new Hold(
                             hold.kind(),
                             AUTHOR,
                             hold.reason(),
                             hold.since(),
-                            now.plus(STARTUP.multipliedBy(2))));
+                            now.plus(STARTUP_TIMEOUT.multipliedBy(2))));
         }
         return true;
     }
@@ -117,7 +117,7 @@ final class InPlaceRestart {
         }
         return ended.flatMap(RestartRuns.Ended::problem)
                 .or(() ->
-                        ended.filter(run -> run.timeSinceEnd().compareTo(STARTUP) > 0)
+                        ended.filter(run -> run.timeSinceEnd().compareTo(STARTUP_TIMEOUT) > 0)
                                 .map(_ -> "it did not accept connections in time"));
     }
 }

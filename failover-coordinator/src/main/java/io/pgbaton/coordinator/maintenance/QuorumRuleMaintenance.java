@@ -39,7 +39,7 @@ final class QuorumRuleMaintenance {
      * How long {@code synchronous_standby_names} must differ from the quorum rule before it is
      * corrected. Observations from before a change have expired by then.
      */
-    private static final Duration STALE = AgedObservation.MAX_AGE.plusMillis(500);
+    private static final Duration CORRECTION_DELAY = AgedObservation.MAX_AGE.plusMillis(500);
 
     private final RecoveryContext context;
     private final Absences absences = new Absences();
@@ -96,7 +96,7 @@ final class QuorumRuleMaintenance {
      */
     private Optional<QuorumRule> ruleToReapply(Topology topology, NodeState primary) {
         boolean named = topology.rule().standbyNames().matches(primary.synchronousStandbyNames());
-        return timers.track(this, named ? null : true).compareTo(STALE) > 0
+        return timers.track(this, named ? null : true).compareTo(CORRECTION_DELAY) > 0
                 ? Optional.of(topology.rule())
                 : Optional.empty();
     }

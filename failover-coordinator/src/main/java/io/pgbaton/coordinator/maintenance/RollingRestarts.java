@@ -56,7 +56,7 @@ public final class RollingRestarts {
     /** How long a request waits for changed parameters to be applied and observed. */
     private static final Duration PARAMETER_WAIT = Duration.ofSeconds(20);
 
-    private static final Duration CHECKPOINT = Duration.ofMinutes(1);
+    private static final Duration CHECKPOINT_TIMEOUT = Duration.ofMinutes(1);
 
     private final RecoveryContext context;
     private final JournalStore journalStore;
@@ -302,7 +302,7 @@ public final class RollingRestarts {
         try (Session session =
                 context.access(new Promise(topology.epoch(), journalStore.token()))
                         .openUnlocked(topology.primary())) {
-            session.query("checkpoint", CHECKPOINT);
+            session.query("checkpoint", CHECKPOINT_TIMEOUT);
         } catch (NodeException e) {
             LOG.warnf(
                     "checkpoint before the restart failed node=%s cause=%s",

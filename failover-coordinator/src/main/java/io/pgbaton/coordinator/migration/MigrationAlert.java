@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class MigrationAlert {
 
     /** How long the cluster may be without automatic failover. */
-    private static final Duration UNPROTECTED = Duration.ofSeconds(15);
+    private static final Duration MAX_TIME_UNPROTECTED = Duration.ofSeconds(15);
 
-    private static final Duration UNFINISHED = Duration.ofMinutes(1);
+    private static final Duration MAX_TIME_UNFINISHED = Duration.ofMinutes(1);
 
     private final Timers timers;
 
@@ -41,7 +41,7 @@ final class MigrationAlert {
         Duration lasted = timers.track(AlertKind.MIGRATION_UNFINISHED, unprotected);
         if (state != null
                 && needsConfirmation(migration, state)
-                && lasted.compareTo(UNPROTECTED) >= 0) {
+                && lasted.compareTo(MAX_TIME_UNPROTECTED) >= 0) {
             alert.raise(
                     Severity.CRITICAL,
                     "the primary is unreachable during a migration, but may still be running. Make sure that it is off, and then run: patronictl resume");
@@ -50,12 +50,12 @@ final class MigrationAlert {
                     Severity.CRITICAL,
                     "the primary has failed during a migration, and neither Patroni nor pgbaton may promote a standby. To restore writes, run: "
                             + undo);
-        } else if (unprotected && lasted.compareTo(UNPROTECTED) >= 0) {
+        } else if (unprotected && lasted.compareTo(MAX_TIME_UNPROTECTED) >= 0) {
             alert.raise(
                     Severity.CRITICAL,
                     "a failed primary or synchronous standby is not replaced until the migration continues: %s. To let Patroni take over, run: %s"
                             .formatted(migration.status(), undo));
-        } else if (!migration.finished() && lasted.compareTo(UNFINISHED) >= 0) {
+        } else if (!migration.finished() && lasted.compareTo(MAX_TIME_UNFINISHED) >= 0) {
             alert.raise(
                     Severity.WARNING,
                     "a migration has not finished: %s. To follow it, run: %s"

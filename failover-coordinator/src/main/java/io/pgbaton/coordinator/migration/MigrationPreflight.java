@@ -38,7 +38,7 @@ import java.util.TreeMap;
  */
 final class MigrationPreflight {
 
-    private static final Duration SURVEY = Duration.ofSeconds(5);
+    private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * The result of the checks.
@@ -243,7 +243,8 @@ final class MigrationPreflight {
 
     private Optional<Migration.Origin> checkServers(ClusterSpec wanted, String system)
             throws NodeException {
-        switch (AdoptionSurvey.surveyAboveEpoch(Epoch.FIRST, wanted, decider.dialer(), SURVEY)) {
+        switch (AdoptionSurvey.surveyAboveEpoch(
+                Epoch.FIRST, wanted, decider.dialer(), SURVEY_TIMEOUT)) {
             case AdoptionPlan.Refused refused -> {
                 refused.nodes().forEach((node, why) -> blockers.add(node + ": " + why));
                 blockers.add(

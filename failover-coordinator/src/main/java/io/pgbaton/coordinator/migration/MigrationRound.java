@@ -45,7 +45,7 @@ import java.util.stream.Collectors;
  */
 final class MigrationRound {
 
-    private static final Duration SURVEY = Duration.ofSeconds(2);
+    private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(2);
 
     private final DeciderContext decider;
     private final RecoveryContext streaming;
@@ -229,7 +229,7 @@ final class MigrationRound {
     private void adopt(Migration next) throws NodeException {
         AdoptionPlan survey =
                 AdoptionSurvey.surveyAboveEpoch(
-                        topology.epoch(), streaming.spec(), decider.dialer(), SURVEY);
+                        topology.epoch(), streaming.spec(), decider.dialer(), SURVEY_TIMEOUT);
         switch (survey) {
             case AdoptionPlan.Refused refused -> reportRefusal(refused.nodes());
             case AdoptionPlan.Feasible found -> {

@@ -58,7 +58,7 @@ public final class PatroniEngine implements Engine {
      * How long one round waits for Patroni's new leader before the decider attends to its other
      * work.
      */
-    private static final Duration SLICE = Duration.ofMillis(500);
+    private static final Duration LEADER_WAIT_PER_ROUND = Duration.ofMillis(500);
 
     private static final int TRIES = 3;
 
@@ -300,7 +300,7 @@ public final class PatroniEngine implements Engine {
                         journal,
                         before,
                         timesOf(journal),
-                        SLICE,
+                        LEADER_WAIT_PER_ROUND,
                         () -> canResumeOnOldPrimary(journal, before));
         switch (found) {
             case PatroniRecovery.Found.NoPrimary(String why) ->

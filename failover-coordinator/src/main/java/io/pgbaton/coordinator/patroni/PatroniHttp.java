@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** A blocking HTTP client for Patroni's REST API. */
 public final class PatroniHttp implements PatroniApi {
 
-    private static final Duration CONNECT = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * The timeout of a switchover request. Patroni responds once there is a new leader, at the
@@ -52,7 +52,7 @@ public final class PatroniHttp implements PatroniApi {
         String wish = Json.write(Map.of("leader", from, "candidate", to));
         // Use a new client for each request: requests are rare, and the certificates may have
         // been replaced since the last one.
-        try (BoundedHttp http = new BoundedHttp(tls.context(), CONNECT)) {
+        try (BoundedHttp http = new BoundedHttp(tls.context(), CONNECT_TIMEOUT)) {
             String authorization = login == null ? null : basic(login);
             return answer(
                     api,
@@ -73,8 +73,8 @@ public final class PatroniHttp implements PatroniApi {
 
     @Override
     public boolean isReachable(ServerAddress api) {
-        try (BoundedHttp http = new BoundedHttp(tls.context(), CONNECT)) {
-            http.send(api.withPath("/liveness"), request -> request, CONNECT).get();
+        try (BoundedHttp http = new BoundedHttp(tls.context(), CONNECT_TIMEOUT)) {
+            http.send(api.withPath("/liveness"), request -> request, CONNECT_TIMEOUT).get();
             return true;
         } catch (UnusablePem | ExecutionException e) {
             return false;

@@ -16,7 +16,7 @@ public final class StayingPrimary {
      * How long Patroni may take from receiving a switchover request to writing the key that
      * announces it.
      */
-    static final Duration NOTICE = Duration.ofSeconds(5);
+    static final Duration ANNOUNCEMENT_TIMEOUT = Duration.ofSeconds(5);
 
     private StayingPrimary() {}
 
@@ -33,7 +33,7 @@ public final class StayingPrimary {
         boolean mayBeAsked =
                 open.kind() == Journal.Kind.SWITCHOVER
                         && open.abortReason().isEmpty()
-                        && now.isBefore(open.began().plus(NOTICE));
+                        && now.isBefore(open.began().plus(ANNOUNCEMENT_TIMEOUT));
         return !asked && !mayBeAsked && !judgement.verdict().allowsFailover();
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConninfoUpdate {
     private static final Logger LOG = Logger.getLogger(ConninfoUpdate.class);
-    private static final Duration RECONNECT = Duration.ofSeconds(2);
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * Selects the state of the standby's stream. A stream with a replay backlog must not be
@@ -117,7 +117,8 @@ public final class ConninfoUpdate {
         control.reload();
         LOG.infof("primary_conninfo changed node=%s", control.address().node());
         if (streams) {
-            Poll.within(RECONNECT).until(() -> hasReconnected(before, control.execute(STREAM)));
+            Poll.within(RECONNECT_TIMEOUT)
+                    .until(() -> hasReconnected(before, control.execute(STREAM)));
         }
         return true;
     }

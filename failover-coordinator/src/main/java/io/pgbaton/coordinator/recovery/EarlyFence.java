@@ -23,7 +23,7 @@ final class EarlyFence implements AutoCloseable {
 
     private final AtomicBoolean wanted = new AtomicBoolean(true);
     private final Optional<FenceCommand> command;
-    private final CompletableFuture<Boolean> looked = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> checked = new CompletableFuture<>();
 
     private EarlyFence(Optional<FenceCommand> command) {
         this.command = command;
@@ -63,7 +63,7 @@ final class EarlyFence implements AutoCloseable {
                     "old primary could not be fenced by SQL node=%s cause=%s",
                     node, Failures.reason(e, LOG));
         } finally {
-            looked.complete(true);
+            checked.complete(true);
         }
     }
 
@@ -72,7 +72,7 @@ final class EarlyFence implements AutoCloseable {
      * would otherwise terminate the fence's session.
      */
     void awaitSqlFenceFinished() {
-        looked.join();
+        checked.join();
     }
 
     /**

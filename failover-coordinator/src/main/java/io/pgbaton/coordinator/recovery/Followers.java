@@ -38,8 +38,8 @@ final class Followers {
     private final Lineage lineage;
     private final Map<String, String> restoreCommands;
     private final RepointPreparation preparation;
-    private final @Nullable Reading further;
-    private final ReentrantLock oneReads = new ReentrantLock();
+    private final @Nullable Reading rereadHistory;
+    private final ReentrantLock readLock = new ReentrantLock();
 
     /** Reads the primary's WAL history and position again. */
     @FunctionalInterface
@@ -106,13 +106,13 @@ final class Followers {
             Lineage lineage,
             Map<String, String> restoreCommands,
             RepointPreparation preparation,
-            @Nullable Reading further) {
+            @Nullable Reading rereadHistory) {
         this.access = access;
         this.rule = rule;
         this.lineage = lineage;
         this.restoreCommands = restoreCommands;
         this.preparation = preparation;
-        this.further = further;
+        this.rereadHistory = rereadHistory;
     }
 
     /**
@@ -248,14 +248,14 @@ final class Followers {
      * standby's position is past the earlier reading. Only one thread reads at a time.
      */
     private Lineage lineageCovering(WalPosition position) throws NodeException {
-        if (further == null || lineage.covers(position)) {
+        if (rereadHistory == null || lineage.covers(position)) {
             return lineage;
         }
-        oneReads.lock();
+        readLock.lock();
         try {
-            return further.read();
+            return rereadHistory.read();
         } finally {
-            oneReads.unlock();
+            readLock.unlock();
         }
     }
 

@@ -39,7 +39,7 @@ public final class ParallelRevocation implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(ParallelRevocation.class);
 
     private final Map<String, Standby> revoked = new TreeMap<>();
-    private final Map<String, String> against = new TreeMap<>();
+    private final Map<String, String> failures = new TreeMap<>();
     private final Map<String, Reply.Held> held = new TreeMap<>();
     private final Set<String> pausedOrDelayed = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
@@ -56,7 +56,7 @@ public final class ParallelRevocation implements AutoCloseable {
      * Guards the end of the wait, so that every revoked standby is either handed to the caller or
      * has its sessions closed.
      */
-    private final ReentrantLock ending = new ReentrantLock();
+    private final ReentrantLock endLock = new ReentrantLock();
 
     private volatile boolean over;
 
@@ -135,7 +135,7 @@ public final class ParallelRevocation implements AutoCloseable {
                             .toList();
             for (Reply.Held one : needed) {
                 held.remove(one.node());
-                against.remove(one.node());
+                failures.remove(one.node());
                 Thread.ofVirtual()
                         .name("revoke-" + one.node())
                         .start(() -> deliver(one.access(), one.node(), false));
@@ -156,10 +156,10 @@ public final class ParallelRevocation implements AutoCloseable {
             open--;
             switch (reply) {
                 case Reply.Done(Standby standby) -> revoked.put(standby.node(), standby);
-                case Reply.Failed(String node, String why) -> against.put(node, why);
+                case Reply.Failed(String node, String why) -> failures.put(node, why);
                 case Reply.Held one -> {
                     held.put(one.node(), one);
-                    against.put(one.node(), one.why());
+                    failures.put(one.node(), one.why());
                 }
                 case Reply.Fatal(RuntimeException cause) -> throw cause;
             }
@@ -174,7 +174,7 @@ public final class ParallelRevocation implements AutoCloseable {
      * session may be working on that node by then.
      */
     private void abandonStragglers() {
-        ending.lock();
+        endLock.lock();
         try {
             over = true;
             for (Reply reply : replies) {
@@ -183,7 +183,7 @@ public final class ParallelRevocation implements AutoCloseable {
                 }
             }
         } finally {
-            ending.unlock();
+            endLock.unlock();
         }
     }
 
@@ -194,7 +194,7 @@ public final class ParallelRevocation implements AutoCloseable {
         NodeAccess wanted = access.whileWanted(() -> delivered.get() || !over);
         try {
             Standby standby = revoke(wanted, node, spareHeld);
-            ending.lock();
+            endLock.lock();
             try {
                 if (over) {
                     standby.close();
@@ -203,7 +203,7 @@ public final class ParallelRevocation implements AutoCloseable {
                 delivered.set(true);
                 replies.add(new Reply.Done(standby));
             } finally {
-                ending.unlock();
+                endLock.unlock();
             }
         } catch (StepGuard.LeadershipLost e) {
             replies.add(new Reply.Fatal(e));
@@ -277,7 +277,7 @@ public final class ParallelRevocation implements AutoCloseable {
 
     /** Returns the reason for each standby whose revocation failed or was skipped. */
     public Map<String, String> failureReasons() {
-        return against;
+        return failures;
     }
 
     /** Returns the standbys that were not revoked because their replay is delayed or paused. */

@@ -30,7 +30,7 @@ public record Timing(
     /**
      * The default time that a revocation waits for the remaining standbys once enough are revoked.
      */
-    private static final Duration SETTLE = Duration.ofMillis(40);
+    private static final Duration DEFAULT_SETTLE_TIME = Duration.ofMillis(40);
 
     /** Twice the number of round trips that the steps within a switchover's deadline need. */
     private static final int SWITCHOVER_ROUND_TRIPS = 60;
@@ -58,7 +58,7 @@ public record Timing(
             Duration promote,
             Duration acknowledge,
             Duration switchover) {
-        this(ttl, margin, step, drain, promote, acknowledge, switchover, SETTLE);
+        this(ttl, margin, step, drain, promote, acknowledge, switchover, DEFAULT_SETTLE_TIME);
     }
 
     public Timing {

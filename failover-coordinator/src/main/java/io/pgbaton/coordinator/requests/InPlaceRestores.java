@@ -47,7 +47,7 @@ public final class InPlaceRestores {
      * A node that reports no progress for this long is restarted. Nodes normally report every few
      * seconds.
      */
-    private static final Duration SILENT = Duration.ofSeconds(30);
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);
 
     private final RecoveryContext context;
     private final JournalStore journalStore;
@@ -214,7 +214,7 @@ public final class InPlaceRestores {
             }
             Duration silent =
                     timers.track(node.name(), progress == null ? restoration.id() : progress.at());
-            if (progress == null || silent.compareTo(SILENT) > 0) {
+            if (progress == null || silent.compareTo(PROGRESS_TIMEOUT) > 0) {
                 Optional.ofNullable(problems.remove(node.name()))
                         .ifPresent(why -> alert(node.name(), why));
                 restart(node);
@@ -234,7 +234,7 @@ public final class InPlaceRestores {
     }
 
     private void restart(ClusterSpec.Node node) {
-        if (!timers.claimIfDue("restart " + node.name(), SILENT)) {
+        if (!timers.claimIfDue("restart " + node.name(), PROGRESS_TIMEOUT)) {
             return;
         }
         Thread.ofVirtual()

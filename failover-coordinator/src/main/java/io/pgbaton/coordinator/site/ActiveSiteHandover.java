@@ -45,7 +45,7 @@ final class ActiveSiteHandover {
     private static final Duration ARRIVAL_TIMEOUT = Duration.ofMillis(1500);
 
     /** How long to wait for the other site to take a baton that has arrived. */
-    private static final Duration CLAIM = Duration.ofSeconds(8);
+    private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(8);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -210,7 +210,7 @@ final class ActiveSiteHandover {
             restarts.restartFenced(open.oldPrimary());
         }
         if (taken.test(site.poller().await(taken, there ? POLL_INTERVAL : Duration.ZERO))
-                || lasts.compareTo(there ? CLAIM : ARRIVAL_TIMEOUT) < 0) {
+                || lasts.compareTo(there ? CLAIM_TIMEOUT : ARRIVAL_TIMEOUT) < 0) {
             return Map.of();
         }
         return new Handover(site.recovery(), site.journalStore(), site.pauses()).stayActive(open);

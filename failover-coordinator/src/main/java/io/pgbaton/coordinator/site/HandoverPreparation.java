@@ -29,7 +29,7 @@ final class HandoverPreparation {
     static final String PREPARING = "preparing";
 
     /** The switchover proceeds after this time, while the checkpoint continues. */
-    static final Duration CHECKPOINT = Duration.ofMinutes(1);
+    static final Duration CHECKPOINT_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Logger LOG = Logger.getLogger(HandoverPreparation.class);
     private static final Duration POLL = Duration.ofMillis(100);
@@ -100,7 +100,7 @@ final class HandoverPreparation {
 
     private void checkpoint() {
         try (Session primary = site.poller().open(topology.primary())) {
-            primary.query("checkpoint", CHECKPOINT);
+            primary.query("checkpoint", CHECKPOINT_TIMEOUT);
         } catch (NodeException e) {
             LOG.warnf("checkpoint before the site switchover failed cause=%s", e.getMessage());
         }

@@ -41,7 +41,7 @@ final class NodePoller implements AutoCloseable {
     private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(20);
 
     /** How long a node's last response remains valid, unless the node is known to be down. */
-    static final Duration COUNTS = Duration.ofSeconds(3);
+    static final Duration RESPONSE_VALIDITY = Duration.ofSeconds(3);
 
     private final ClusterSpec spec;
     private final NodeDialer dialer;
@@ -106,7 +106,7 @@ final class NodePoller implements AutoCloseable {
         answers.forEach((node, answer) -> {
             if (systems.isEmpty() ? homeAsked : systems.contains(answer.state().system())) {
                 promised.merge(node, answer.state().promise(), Promise::max);
-                if (now - answer.nanos() < COUNTS.toNanos()) {
+                if (now - answer.nanos() < RESPONSE_VALIDITY.toNanos()) {
                     states.put(node, answer.state());
                 }
             }
@@ -117,7 +117,7 @@ final class NodePoller implements AutoCloseable {
     /** Switches to the short poll interval for the next few seconds. */
     void pollFaster() {
         boolean idle = System.nanoTime() - fastPollUntil > 0;
-        fastPollUntil = System.nanoTime() + COUNTS.toNanos();
+        fastPollUntil = System.nanoTime() + RESPONSE_VALIDITY.toNanos();
         if (idle) {
             threads.forEach(LockSupport::unpark);
         }
@@ -191,7 +191,9 @@ final class NodePoller implements AutoCloseable {
         if (how == NodeException.Kind.REFUSED || how == NodeException.Kind.RESTARTING) {
             answers.computeIfPresent(
                     node,
-                    (name, last) -> new Answer(last.state(), System.nanoTime() - COUNTS.toNanos()));
+                    (name, last) ->
+                            new Answer(
+                                    last.state(), System.nanoTime() - RESPONSE_VALIDITY.toNanos()));
         }
         notifyAll();
     }

@@ -90,7 +90,7 @@ final class SiteActivationHandler {
         // A remote node that appears to accept writes may have responded just before its site
         // was lost. Wait until responses from before the request have expired.
         boolean stale =
-                timers.track(this, request.id()).compareTo(NodePoller.COUNTS) <= 0
+                timers.track(this, request.id()).compareTo(NodePoller.RESPONSE_VALIDITY) <= 0
                         && snapshot.remoteNodes().values().stream()
                                 .anyMatch(SiteNodeState::acceptsWrites);
         if (stale || !snapshot.unasked().isEmpty()) {

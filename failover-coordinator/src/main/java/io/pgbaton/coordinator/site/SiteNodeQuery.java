@@ -44,13 +44,13 @@ final class SiteNodeQuery {
 
     private final Session session;
     private final Duration timeout;
-    private final Rows once;
+    private final Rows identityRows;
     private boolean noted;
 
     SiteNodeQuery(Session session, Duration timeout) throws NodeException {
         this.session = session;
         this.timeout = timeout;
-        this.once = session.query(IDENTITY, timeout);
+        this.identityRows = session.query(IDENTITY, timeout);
     }
 
     SiteNodeState readState() throws NodeException {
@@ -63,9 +63,9 @@ final class SiteNodeQuery {
         }
         String heartbeat = state.get(0, "heartbeat");
         return new SiteNodeState(
-                once.text(0, "system"),
-                once.text(0, "started"),
-                Objects.requireNonNullElse(once.get(0, "collations"), "none"),
+                identityRows.text(0, "system"),
+                identityRows.text(0, "started"),
+                Objects.requireNonNullElse(identityRows.get(0, "collations"), "none"),
                 Promise.parse(state.get(0, "promise")),
                 state.isTrue(0, "standby"),
                 state.isTrue(0, "read_only"),

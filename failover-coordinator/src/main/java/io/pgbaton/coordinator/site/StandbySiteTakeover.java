@@ -52,13 +52,13 @@ final class StandbySiteTakeover {
      * How long to wait for the baton while clients are paused, in addition to the other site's wait
      * for transactions.
      */
-    private static final Duration BATON = Duration.ofSeconds(8);
+    private static final Duration BATON_TIMEOUT = Duration.ofSeconds(8);
 
     /**
      * How long to wait for the old primary to stop. After that the switchover continues, and the
      * other site's nodes will be rewound.
      */
-    private static final Duration SHUTDOWN = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -103,7 +103,7 @@ final class StandbySiteTakeover {
                                         now ->
                                                 now.candidates().values().stream()
                                                         .allMatch(state -> state.slot() == null),
-                                        SHUTDOWN);
+                                        SHUTDOWN_TIMEOUT);
                 Set<String> standbys = new TreeSet<>(still.candidates().keySet());
                 standbys.add(holder.getKey());
                 LOG.infof(
@@ -173,7 +173,7 @@ final class StandbySiteTakeover {
                 if (timers.timeInState(this, request.id())
                                 .compareTo(
                                         RESPONSE_TIMEOUT
-                                                .plus(HandoverPreparation.CHECKPOINT)
+                                                .plus(HandoverPreparation.CHECKPOINT_TIMEOUT)
                                                 .plus(site.spec().drain().waitTimeout()))
                         <= 0) {
                     if (!request.wasStarted()) {
@@ -250,7 +250,8 @@ final class StandbySiteTakeover {
         if (!refused.isEmpty()) {
             giveUp(refused, followed);
         } else if (timers.track(Journal.AWAITING, open.epoch())
-                        .compareTo(BATON.plus(site.decider().drainPlan(site.spec()).pause()))
+                        .compareTo(
+                                BATON_TIMEOUT.plus(site.decider().drainPlan(site.spec()).pause()))
                 > 0) {
             giveUp(
                     "site %s did not hand over in time; if it hands over later, this site will still become active"

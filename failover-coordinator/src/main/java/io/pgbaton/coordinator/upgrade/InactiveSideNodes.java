@@ -30,7 +30,7 @@ final class InactiveSideNodes {
      * How long a node may send no progress report before it is restarted. A working node reports
      * every few seconds.
      */
-    private static final Duration SILENT = Duration.ofSeconds(30);
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * How long to wait after a failed restart before giving up on a node. A final report from the
@@ -85,8 +85,8 @@ final class InactiveSideNodes {
             boolean turned = needsRestart(progress, step);
             Duration silent =
                     timers.track(node.name(), progress == null ? upgrade.id() : progress.at());
-            if (!awaited && (turned || (!pods && silent.compareTo(SILENT) > 0))) {
-                restart(other, node, upgrade, pods ? POD_START : SILENT);
+            if (!awaited && (turned || (!pods && silent.compareTo(PROGRESS_TIMEOUT) > 0))) {
+                restart(other, node, upgrade, pods ? POD_START : PROGRESS_TIMEOUT);
             }
             String problem = problems.get(turn(upgrade, node));
             waits.add(

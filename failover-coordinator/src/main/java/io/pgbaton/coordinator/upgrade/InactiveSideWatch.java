@@ -44,7 +44,7 @@ final class InactiveSideWatch {
      * How long a node may send no progress report before it counts as stuck. A working node reports
      * every few seconds.
      */
-    private static final Duration SILENT = Duration.ofMinutes(2);
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(2);
 
     private static final long LAG_THRESHOLD_BYTES = 64L << 20;
 
@@ -76,7 +76,7 @@ final class InactiveSideWatch {
             stuck = now;
             // Remember the failure for a while: the build is retried constantly, and appears
             // healthy between failures.
-            timers.postpone("stuck lately", SILENT);
+            timers.postpone("stuck lately", PROGRESS_TIMEOUT);
         }
         boolean recently = !timers.isDue("stuck lately");
         if (timers.track("stuck", recently ? upgrade.id() : null).compareTo(STUCK_THRESHOLD) > 0) {
@@ -102,7 +102,7 @@ final class InactiveSideWatch {
         Duration silent = timers.track("silent " + progress.node(), works ? progress.at() : null);
         return progress.stuck()
                 ? progress.node() + " " + progress.doing()
-                : silent.compareTo(SILENT) > 0
+                : silent.compareTo(PROGRESS_TIMEOUT) > 0
                         ? progress.node() + " has stopped reporting progress"
                         : "";
     }

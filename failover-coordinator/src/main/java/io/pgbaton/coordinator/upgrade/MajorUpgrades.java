@@ -54,11 +54,11 @@ public final class MajorUpgrades {
      * The statement timeout for upgrade work. It is long because creating a logical slot waits for
      * the running transactions.
      */
-    private static final Duration WORK = Duration.ofMinutes(5);
+    private static final Duration STATEMENT_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
-    private static final Duration GUARD = Duration.ofSeconds(30);
+    private static final Duration DISCARD_RESULTS_INTERVAL = Duration.ofSeconds(30);
 
     /**
      * The interval at which rows that were not found equal are compared again, which also takes a
@@ -66,7 +66,7 @@ public final class MajorUpgrades {
      */
     private static final Duration RECOMPARE_INTERVAL = Duration.ofMinutes(10);
 
-    private static final Duration COMPARING = Duration.ofMinutes(1);
+    private static final Duration COMPARISON_TIMEOUT = Duration.ofMinutes(1);
 
     /**
      * The part of the final row comparison that may be spent rechecking rows already found equal.
@@ -330,15 +330,16 @@ public final class MajorUpgrades {
             throws NodeException {
         MajorUpgrade next = watch.check(upgrade);
         if (watch.hadApplyError()) {
-            if (timers.claimIfDue("anew", GUARD)) {
+            if (timers.claimIfDue("anew", DISCARD_RESULTS_INTERVAL)) {
                 try (SideDatabases serving = open(context.spec(), upgrade.publisher())) {
                     serving.comparison().discardRowResults();
                 }
             }
-        } else if (next.state() == State.FOLLOWING && timers.claimIfDue("guard", GUARD)) {
+        } else if (next.state() == State.FOLLOWING
+                && timers.claimIfDue("guard", DISCARD_RESULTS_INTERVAL)) {
             // Limit the comparison: on a large cluster it takes hours, and replication must be
             // checked throughout.
-            Deadline deadline = Deadline.after(GUARD);
+            Deadline deadline = Deadline.after(DISCARD_RESULTS_INTERVAL);
             boolean again = timers.claimIfDue("all again", RECOMPARE_INTERVAL);
             compare(
                     upgrade,
@@ -350,7 +351,7 @@ public final class MajorUpgrades {
 
     /** Compares the rows one last time before a switchover or switchback. */
     private MajorUpgrade compareRows(MajorUpgrade upgrade, ClusterSpec other) {
-        Deadline deadline = Deadline.after(COMPARING);
+        Deadline deadline = Deadline.after(COMPARISON_TIMEOUT);
         compare(
                 upgrade,
                 other,
@@ -490,7 +491,7 @@ public final class MajorUpgrades {
     }
 
     private SideDatabases open(ClusterSpec spec, String node) throws NodeException {
-        return SideDatabases.open(decider.dialer(), spec, node, WORK, context.guard());
+        return SideDatabases.open(decider.dialer(), spec, node, STATEMENT_TIMEOUT, context.guard());
     }
 
     private boolean busy() {

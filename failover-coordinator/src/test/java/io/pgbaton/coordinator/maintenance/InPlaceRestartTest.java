@@ -90,7 +90,7 @@ class InPlaceRestartTest {
     @Test
     void shouldWaitForADeadPrimaryOnlyWhileTheRestartExplainsIt() {
         // Given
-        long longAgo = System.nanoTime() - InPlaceRestart.STARTUP.plusSeconds(1).toNanos();
+        long longAgo = System.nanoTime() - InPlaceRestart.STARTUP_TIMEOUT.plusSeconds(1).toNanos();
         RestartRuns.Ended ended = new RestartRuns.Ended(longAgo, Optional.empty());
 
         // Then

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class StayingPrimaryTest {
 
     private static final Instant TIMEOUT = NOON.plusSeconds(1);
-    private static final Instant LATER = NOON.plus(StayingPrimary.NOTICE);
+    private static final Instant LATER = NOON.plus(StayingPrimary.ANNOUNCEMENT_TIMEOUT);
 
     private final PatroniKeys patroni = new PatroniKeys();
 

@@ -14,14 +14,14 @@ import java.util.Optional;
  */
 public final class RetryBackoff {
 
-    private static final Duration FIRST = Duration.ofSeconds(1);
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
     private static final Wait NONE = new Wait(Duration.ZERO, Instant.MIN);
 
     private record Wait(Duration length, Instant until) {
 
         Wait afterFailure(Instant now) {
-            Duration next = length.isZero() ? FIRST : length.multipliedBy(2);
+            Duration next = length.isZero() ? FIRST_DELAY : length.multipliedBy(2);
             Duration capped = next.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : next;
             return new Wait(capped, now.plus(capped));
         }

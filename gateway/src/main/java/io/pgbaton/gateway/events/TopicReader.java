@@ -37,8 +37,8 @@ public class TopicReader {
     private static final Logger LOG = Logger.getLogger(TopicReader.class);
     private static final String CHANNEL = "events";
     private static final int PER_TOPIC = 2_000;
-    private static final Duration SILENT = Duration.ofSeconds(5);
-    private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     private final EventBuffer buffer = new EventBuffer(PER_TOPIC, InstantSource.system());
     private final KafkaClientService clients;
@@ -96,7 +96,7 @@ public class TopicReader {
                         bootstrap);
             }
             while (!resolvable()) {
-                Wait.sleepOrThrow(RETRY);
+                Wait.sleepOrThrow(RETRY_DELAY);
             }
             reading =
                     records.subscribe()
@@ -153,7 +153,7 @@ public class TopicReader {
         if (known.respondedSinceLastCall()) {
             contactAt = System.nanoTime();
         }
-        return System.nanoTime() - contactAt < SILENT.toNanos();
+        return System.nanoTime() - contactAt < SILENCE_THRESHOLD.toNanos();
     }
 
     private void remember(ConsumerRecord<String, byte[]> record) {

@@ -37,7 +37,7 @@ final class ReceiverWorker implements AutoCloseable {
     private static final Duration SLOW_TIMER = Duration.ofSeconds(30);
 
     /** How often a firing alert is resent to Alertmanager, as Prometheus does. */
-    private static final Duration REPEATED = Duration.ofMinutes(1);
+    private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
@@ -127,7 +127,7 @@ final class ReceiverWorker implements AutoCloseable {
     private boolean forgotten(String path) {
         Instant last = reportedAt.getOrDefault(path, Instant.EPOCH);
         return receiver.format() == ReceiverSpec.Format.ALERTMANAGER
-                && !clock.instant().isBefore(last.plus(REPEATED));
+                && !clock.instant().isBefore(last.plus(REPEAT_INTERVAL));
     }
 
     private void sendMessage(Message message, Map<String, FiringAlert> reported)

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record StoredDeliveryLog(Store store, LeaderGuard leaderGuard, Lease lease) implements DeliveryLog {
 
     private static final Logger LOG = Logger.getLogger(StoredDeliveryLog.class);
-    private static final Duration RETRY = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     @Override
     public Map<String, FiringAlert> of(String receiver) throws InterruptedException {
@@ -77,7 +77,7 @@ record StoredDeliveryLog(Store store, LeaderGuard leaderGuard, Lease lease) impl
                 if (store.commit(leaderGuard, List.of(change)).isPresent()) {
                     return;
                 }
-                Wait.sleepOrThrow(RETRY);
+                Wait.sleepOrThrow(RETRY_DELAY);
             } catch (StoreUnavailable e) {
                 await(e);
             }
@@ -86,6 +86,6 @@ record StoredDeliveryLog(Store store, LeaderGuard leaderGuard, Lease lease) impl
 
     private static void await(StoreUnavailable e) throws InterruptedException {
         LOG.debugf("etcd is unavailable, retrying reason=%s", e.getMessage());
-        Wait.sleepOrThrow(RETRY);
+        Wait.sleepOrThrow(RETRY_DELAY);
     }
 }

@@ -25,7 +25,7 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
 
     private static final Duration MIN_INTERVAL = Duration.ofMillis(10);
 
-    private static final Duration IDLE = Duration.ofSeconds(2);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);
 
     public Cadence {
         interval = interval.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : interval;
@@ -90,7 +90,7 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
      */
     public long nextIdleTick(long nanos) {
         long step = interval.toNanos();
-        return nextOn(phase.toNanos(), Math.max(1, IDLE.toNanos() / step) * step, nanos);
+        return nextOn(phase.toNanos(), Math.max(1, IDLE_INTERVAL.toNanos() / step) * step, nanos);
     }
 
     /**

@@ -25,7 +25,7 @@ public record HeartbeatRun(
         HeartbeatResult last) {
 
     /** The age of its latest heartbeat beyond which a run is outdated and no longer reported. */
-    static final Duration STALE = Duration.ofSeconds(10);
+    static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     /**
      * Returns the run that includes a new heartbeat: either the previous run, extended, or a new
@@ -63,7 +63,7 @@ public record HeartbeatRun(
 
     /** Returns this run as it is reported in an observation, or null if it is stale. */
     public NodeObserved.@Nullable Heartbeat seen(long nanos) {
-        return nanos - lastNanos > STALE.toNanos()
+        return nanos - lastNanos > MAX_AGE.toNanos()
                 ? null
                 : new NodeObserved.Heartbeat(
                         epoch,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record LoginRun(String node, OutcomeRun run, @Nullable String detail) {
 
     /** The age of its latest login beyond which a run is outdated and no longer reported. */
-    static final Duration STALE = Duration.ofSeconds(30);
+    static final Duration MAX_AGE = Duration.ofSeconds(30);
 
     /**
      * Returns the run that includes a new login: either the previous run, extended, or a new one.
@@ -32,7 +32,7 @@ public record LoginRun(String node, OutcomeRun run, @Nullable String detail) {
 
     /** Returns this run as it is reported in an observation, or null if it is stale. */
     public NodeObserved.@Nullable Logins seen(long nanos) {
-        return nanos - run.lastNanos() > STALE.toNanos()
+        return nanos - run.lastNanos() > MAX_AGE.toNanos()
                 ? null
                 : new NodeObserved.Logins(run.outcome(), run.age().toMillis(), detail);
     }

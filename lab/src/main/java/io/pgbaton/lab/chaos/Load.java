@@ -25,7 +25,7 @@ final class Load implements AutoCloseable {
     private static final int POOLED = 3;
     private static final int POOLED_PER_SECOND = 60;
     private static final int DIRECT_PER_SECOND = 20;
-    private static final int APPENDING = 2;
+    private static final int APPEND_CLIENTS = 2;
     private static final int FIRST_RESPONSES = 3;
 
     /** The socket timeout in seconds, after which a client gives up and reconnects. */
@@ -68,8 +68,8 @@ final class Load implements AutoCloseable {
         }
         // The append clients start in the background, while this thread waits for the others.
         AppendClients appends = new AppendClients(history, firstList);
-        appends.start(Route.POOL, pool, APPENDING);
-        appends.start(Route.DIRECT, straight, APPENDING);
+        appends.start(Route.POOL, pool, APPEND_CLIENTS);
+        appends.start(Route.DIRECT, straight, APPEND_CLIENTS);
         LoadClient pooled = null;
         try {
             pooled = LoadClient.start(pool, POOLED, POOLED_PER_SECOND);

@@ -43,7 +43,7 @@ import java.util.Set;
  */
 final class Round {
     private static final Duration SERVICE = Duration.ofSeconds(30);
-    private static final int LISTS = 10_000;
+    private static final int LISTS_PER_ROUND = 10_000;
 
     private final Lab lab;
     private final int number;
@@ -88,7 +88,10 @@ final class Round {
                 TopologyWatch watch = new TopologyWatch(etcd, before, history::note);
                 Load load =
                         Load.start(
-                                lab, () -> watch.topology().primary(), history, number * LISTS)) {
+                                lab,
+                                () -> watch.topology().primary(),
+                                history,
+                                number * LISTS_PER_ROUND)) {
             load.awaitBegin(SERVICE);
             ForecastCheck forecast =
                     new ForecastCheck(() -> LabAdoption.status(lab), history::note);
@@ -180,7 +183,8 @@ final class Round {
     private Optional<HistoryJudgement> judge(History history, Load load, Topology topology) {
         try (Connection primary = lab.node(topology.primary()).connect(Role.APP, "orders")) {
             Map<Integer, List<Long>> finals =
-                    Lists.between(primary, number * LISTS, (number + 1) * LISTS);
+                    Lists.between(
+                            primary, number * LISTS_PER_ROUND, (number + 1) * LISTS_PER_ROUND);
             HistoryJudgement judgement = HistoryJudge.judge(history.operations(), finals);
             violations.addAll(judgement.violations());
             long[] inserts = load.acknowledgedIds();

@@ -20,7 +20,7 @@ final class TopologyWatch implements AutoCloseable {
     private final EtcdJsonClient etcd;
     private final Consumer<String> notes;
     private final Map<String, Refusal> refusals = new LinkedHashMap<>();
-    private final Optional<Refusal> old;
+    private final Optional<Refusal> initialRefusal;
     private final Thread thread;
     private volatile Topology topology;
     private volatile boolean stopping;
@@ -35,7 +35,7 @@ final class TopologyWatch implements AutoCloseable {
         this.etcd = etcd;
         this.topology = before;
         this.notes = notes;
-        this.old = etcd.get(Key.refusal(LabClusterFile.CLUSTER));
+        this.initialRefusal = etcd.get(Key.refusal(LabClusterFile.CLUSTER));
         this.thread = Thread.ofPlatform().daemon().name("cluster-watch").start(this::poll);
     }
 
@@ -82,7 +82,7 @@ final class TopologyWatch implements AutoCloseable {
     }
 
     private void record(Refusal refusal) {
-        if (old.equals(Optional.of(refusal))) {
+        if (initialRefusal.equals(Optional.of(refusal))) {
             return;
         }
         synchronized (refusals) {

@@ -31,7 +31,7 @@ final class BackupDemo {
      * The minimum lead time for the scheduled backup. Schedules have a resolution of one minute,
      * and applying the changed file takes a few seconds.
      */
-    private static final Duration NOTICE = Duration.ofSeconds(10);
+    private static final Duration MIN_LEAD_TIME = Duration.ofSeconds(10);
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
@@ -128,7 +128,7 @@ final class BackupDemo {
     private void backup() {
         Instant due =
                 Instant.now()
-                        .plus(NOTICE)
+                        .plus(MIN_LEAD_TIME)
                         .truncatedTo(ChronoUnit.MINUTES)
                         .plus(1, ChronoUnit.MINUTES);
         var time = due.atZone(ZoneOffset.UTC);

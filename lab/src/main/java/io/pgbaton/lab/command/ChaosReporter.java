@@ -22,7 +22,7 @@ final class ChaosReporter implements ChaosListener {
     private final @Nullable Path json;
     private long begin = System.nanoTime();
     private boolean begun;
-    private final List<RoundResult> soFar = new ArrayList<>();
+    private final List<RoundResult> finishedRounds = new ArrayList<>();
     private final List<Violation> additional = new ArrayList<>();
     private final List<ChaosReport.NotInjected> notInjected = new ArrayList<>();
     private final AtomicBoolean finished = new AtomicBoolean();
@@ -50,7 +50,7 @@ final class ChaosReporter implements ChaosListener {
 
     @Override
     public void ended(RoundResult result) {
-        soFar.add(result);
+        finishedRounds.add(result);
         ChaosTable.line(result).forEach(Screen::show);
         if (!result.clean()) {
             result.violations().forEach(violation -> Screen.detail(violation.toString()));
@@ -58,7 +58,7 @@ final class ChaosReporter implements ChaosListener {
         }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - begin);
         Screen.detail(progress.after(result.number(), elapsed));
-        write(new ChaosReport(progress.plan().seed(), soFar, additional, notInjected));
+        write(new ChaosReport(progress.plan().seed(), finishedRounds, additional, notInjected));
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class Distance implements AutoCloseable {
     private static final String DEVICE = "far";
     private static final String SERVER = "distance";
     private static final String TABLE = "100";
-    private static final Duration START = Duration.ofSeconds(20);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
 
     private final HostGroups groups;
     private final ServerProcess processes;
@@ -87,7 +87,7 @@ public final class Distance implements AutoCloseable {
                 processes.start(SERVER, SERVER, Launch.asRoot(command).with(Priority.AWAITED), log);
         Await.until(
                 "the latency simulator to start (log: " + log + ")",
-                START,
+                START_TIMEOUT,
                 () -> {
                     if (!process.isAlive()) {
                         throw new LabFailure(

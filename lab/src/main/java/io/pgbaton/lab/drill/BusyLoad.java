@@ -34,7 +34,7 @@ public final class BusyLoad implements AutoCloseable {
             END;
             """;
 
-    private static final Duration ARCHIVING = Duration.ofMinutes(10);
+    private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(10);
 
     private final List<Pgbench> programs = new ArrayList<>();
 
@@ -46,7 +46,7 @@ public final class BusyLoad implements AutoCloseable {
         ClusterInspector inspector = new ClusterInspector(lab.nodes());
         Await.until(
                 "the WAL of pgbench's tables to be archived",
-                ARCHIVING,
+                ARCHIVE_TIMEOUT,
                 Duration.ofSeconds(1),
                 () -> lab.primary().filter(inspector::hasArchivedItsWal).isPresent());
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 public final class IdleProcessors {
     private static final Path STAT = Path.of("/proc/stat");
     private static final Duration WINDOW = Duration.ofMillis(500);
-    private static final double BUSY = 0.6;
+    private static final double BUSY_THRESHOLD = 0.6;
 
     private IdleProcessors() {}
 
@@ -54,7 +54,7 @@ public final class IdleProcessors {
                         double busy = after.busySince(before[0]);
                         boolean measured = after.all() > before[0].all();
                         before[0] = after;
-                        return measured && busy < BUSY;
+                        return measured && busy < BUSY_THRESHOLD;
                     });
             return true;
         } catch (LabFailure e) {

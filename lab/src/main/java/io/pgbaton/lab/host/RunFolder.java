@@ -30,7 +30,7 @@ public record RunFolder(Path folder) {
 
     private static final Path CURRENT = RUNS.resolve("current");
     private static final int KEPT_RUNS = 8;
-    private static final Duration REMOVAL = Duration.ofSeconds(10);
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * Returns the type of the file system that holds the hosts' data, as stat(1) names it:
@@ -206,7 +206,7 @@ public record RunFolder(Path folder) {
     private static void remove(Path path) {
         Await.until(
                 seenFromOutside(path) + " to be removed",
-                REMOVAL,
+                REMOVAL_TIMEOUT,
                 () -> {
                     try {
                         Commands.run("rm", "-rf", "--one-file-system", path.toString());

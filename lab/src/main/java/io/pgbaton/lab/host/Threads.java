@@ -23,7 +23,7 @@ final class Threads {
 
     private static final int OTHER = 0;
     private static final int ROUND_ROBIN = 2;
-    private static final int IDLE = 5;
+    private static final int SCHED_IDLE = 5;
 
     private static final MethodHandle SET_SCHEDULER =
             Linker.nativeLinker()
@@ -69,7 +69,7 @@ final class Threads {
 
     /** Moves a thread to the idle class, in which it runs only when a CPU is otherwise free. */
     static void idle(int thread) {
-        set(thread, IDLE, 0);
+        set(thread, SCHED_IDLE, 0);
     }
 
     private static void set(int thread, int policy, int rank) {

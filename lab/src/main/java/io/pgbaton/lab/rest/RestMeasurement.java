@@ -27,13 +27,13 @@ public final class RestMeasurement {
      * The time for which JVMs keep compiling after they start or get more work. A long-running
      * service is past that phase.
      */
-    private static final Duration SETTLING = Duration.ofMinutes(1);
+    private static final Duration WARM_UP_TIME = Duration.ofMinutes(1);
 
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
     private final Lab lab;
-    private final List<SmallCluster> further;
+    private final List<SmallCluster> additionalClusters;
     private final EtcdJsonClient etcd;
     private final HostGroups groups;
 
@@ -43,15 +43,16 @@ public final class RestMeasurement {
     /**
      * Creates the measurement.
      *
-     * @param further the clusters in addition to the lab's main one
+     * @param additionalClusters the clusters in addition to the lab's main one
      */
-    public RestMeasurement(Lab lab, List<SmallCluster> further) {
+    public RestMeasurement(Lab lab, List<SmallCluster> additionalClusters) {
         this.lab = lab;
-        this.further = List.copyOf(further);
+        this.additionalClusters = List.copyOf(additionalClusters);
         this.etcd = new EtcdJsonClient(lab);
         this.groups = new HostGroups(lab.run());
         standbys.put(LabClusterFile.CLUSTER, lab.nodes().size() - 1);
-        further.forEach(cluster -> standbys.put(cluster.name(), cluster.nodes().size() - 1));
+        additionalClusters.forEach(
+                cluster -> standbys.put(cluster.name(), cluster.nodes().size() - 1));
     }
 
     /** Waits until the lab is idle, and then measures for a minute. */
@@ -62,7 +63,7 @@ public final class RestMeasurement {
 
     /** Measures for a minute, without waiting until all standbys are back. */
     public IdleUsage takeAsItIs() {
-        pass(SETTLING);
+        pass(WARM_UP_TIME);
         lab.settle(SETTLE_TIMEOUT);
         List<Part> services = services();
         List<Part> parts = Stream.concat(services.stream(), servers().stream()).toList();
@@ -78,7 +79,7 @@ public final class RestMeasurement {
         }
         int own = services.size();
         costs.add(own, Cost.together("all of pgbaton", costs.subList(0, own)));
-        return new IdleUsage(1 + further.size(), costs, moved(epochs));
+        return new IdleUsage(1 + additionalClusters.size(), costs, moved(epochs));
     }
 
     /**
@@ -143,7 +144,7 @@ public final class RestMeasurement {
         Stream<PostgresServer> nodes =
                 Stream.concat(
                         lab.nodes().stream(),
-                        further.stream().flatMap(cluster -> cluster.nodes().stream()));
+                        additionalClusters.stream().flatMap(cluster -> cluster.nodes().stream()));
         return List.of(
                 part("etcd", lab.plan().etcdNames().stream()),
                 part("Kafka", lab.hosts().stream().filter(host -> host.startsWith("kafka"))),
@@ -152,7 +153,7 @@ public final class RestMeasurement {
                         "PgBouncer",
                         Stream.concat(
                                         Stream.of(lab.pgbouncer()),
-                                        further.stream().map(SmallCluster::pool))
+                                        additionalClusters.stream().map(SmallCluster::pool))
                                 .map(PgBouncerServer::host)));
     }
 

@@ -68,7 +68,7 @@ class TlsIT {
 
     @Test
     void shouldUseTlsIfTheServerRequiresIt() {
-        assertThatCode(() -> dial(Encryption.WHERE_DEMANDED)).doesNotThrowAnyException();
+        assertThatCode(() -> dial(Encryption.IF_REQUIRED)).doesNotThrowAnyException();
     }
 
     @Test

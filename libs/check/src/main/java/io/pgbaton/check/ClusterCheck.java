@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterCheck {
 
-    private static final Duration RESOLVER = Duration.ofSeconds(2);
+    private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(2);
 
     private ClusterCheck() {}
 
@@ -91,7 +91,8 @@ public final class ClusterCheck {
                                 named,
                                 host ->
                                         new Addresses()
-                                                .resolveWithin(host, RESOLVER).stream().findFirst(),
+                                                .resolveWithin(host, RESOLVE_TIMEOUT).stream()
+                                                        .findFirst(),
                                 now);
         return new Seen(report, Draft.of(discovered, manager, request.name()));
     }

@@ -49,13 +49,13 @@ final class PatroniApiReader {
 
     private final BoundedHttp http;
     private final PatroniAccess access;
-    private final ServerSnapshot any;
+    private final ServerSnapshot server;
     private final Map<String, Boolean> guarded = new ConcurrentHashMap<>();
 
-    private PatroniApiReader(BoundedHttp http, PatroniAccess access, ServerSnapshot any) {
+    private PatroniApiReader(BoundedHttp http, PatroniAccess access, ServerSnapshot server) {
         this.http = http;
         this.access = access;
-        this.any = any;
+        this.server = server;
     }
 
     /**
@@ -118,7 +118,7 @@ final class PatroniApiReader {
             JsonNode config = get(best.api(), "/config");
             PatroniState state = PatroniState.ofApi(get(best.api(), "/cluster"), config);
             return new PatroniManager(
-                    any.clusterName(),
+                    server.clusterName(),
                     state,
                     queryMembers(state),
                     Map.copyOf(guarded),
@@ -161,7 +161,7 @@ final class PatroniApiReader {
         try {
             JsonNode own = get(api, "/patroni");
             // A host may have members of several clusters.
-            if (!own.path("database_system_identifier").asText().equals(any.system())) {
+            if (!own.path("database_system_identifier").asText().equals(server.system())) {
                 return new Greeting(
                         api, "does not belong to this cluster; " + access.addressAdvice(api), true);
             }
@@ -197,7 +197,7 @@ final class PatroniApiReader {
 
     private PatroniManager unreadManager(String why) {
         return new PatroniManager(
-                any.clusterName(),
+                server.clusterName(),
                 null,
                 Map.of(ReadinessFinding.CLUSTER, why),
                 Map.of(),

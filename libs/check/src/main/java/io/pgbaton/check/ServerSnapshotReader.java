@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerSnapshotReader {
 
-    private static final int OLDEST = 14;
+    private static final int OLDEST_MAJOR = 14;
 
     private static final String RIGHTS =
             """
@@ -202,10 +202,10 @@ final class ServerSnapshotReader {
     private int readAndCheckMajorVersion() throws NodeException {
         Rows rights = ask(RIGHTS);
         int major = Integer.parseInt(rights.textOrEmpty(0, "major"));
-        if (major < OLDEST) {
+        if (major < OLDEST_MAJOR) {
             throw refusal(
                     "it runs PostgreSQL %d, but the check requires %d or later; upgrade it"
-                            .formatted(major, OLDEST));
+                            .formatted(major, OLDEST_MAJOR));
         }
         if (!rights.isTrue(0, "may")) {
             throw refusal(

@@ -23,7 +23,7 @@ public class TokenCheck {
             Set.of("/q/health/live", "/q/health/ready", "/q/health/started");
 
     /** The filter's priority, which makes it run before any handler. */
-    private static final int FIRST = 1_000;
+    private static final int FILTER_PRIORITY = 1_000;
 
     private static final String BEARER = "Bearer ";
     private static final String BASIC = "Basic ";
@@ -31,7 +31,8 @@ public class TokenCheck {
     void register(@Observes Filters filters, HttpConfig config) {
         config.tokenFile()
                 .map(Token::new)
-                .ifPresent(token -> filters.register(request -> check(token, request), FIRST));
+                .ifPresent(token ->
+                        filters.register(request -> check(token, request), FILTER_PRIORITY));
     }
 
     private static void check(Token token, RoutingContext request) {

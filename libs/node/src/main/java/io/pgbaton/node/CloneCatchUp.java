@@ -26,7 +26,7 @@ record CloneCatchUp(
         Path data, String slot, ClusterSpec.Node source, ClusterSpec spec, PostgresTools tools) {
 
     /** The share of {@code max_slot_wal_keep_size} that may be left to replay after the start. */
-    private static final int SHARE = 4;
+    private static final int RETENTION_DIVISOR = 4;
 
     /** A later recovery target must be past the end of the previous round. */
     private static final int MIN_SEGMENTS = 3;
@@ -51,7 +51,7 @@ record CloneCatchUp(
             long tolerated =
                     Math.max(
                             MIN_SEGMENTS,
-                            (Long.parseLong(settings[0]) << 20) / SHARE / segmentSize);
+                            (Long.parseLong(settings[0]) << 20) / RETENTION_DIVISOR / segmentSize);
             if (backlog.size() > tolerated) {
                 replayWhileReceiving(
                         tolerated,

@@ -29,7 +29,7 @@ final class DivergedWal {
                             + ", lsn: ([0-9A-F]+/[0-9A-F]+), prev [^,]+, desc: (.*)");
 
     /** Records begin at multiples of this many bytes (MAXALIGN). */
-    private static final long ALIGNED = 8;
+    private static final long RECORD_ALIGNMENT = 8;
 
     private Lsn to;
     private long transactions;
@@ -105,7 +105,9 @@ final class DivergedWal {
             return;
         }
         long length = Long.parseLong(record.group(2));
-        long end = Lsn.parse(record.group(3)).bytes() + (length + ALIGNED - 1) / ALIGNED * ALIGNED;
+        long end =
+                Lsn.parse(record.group(3)).bytes()
+                        + (length + RECORD_ALIGNMENT - 1) / RECORD_ALIGNMENT * RECORD_ALIGNMENT;
         to = to.max(new Lsn(end));
         if (record.group(1).equals("Transaction") && record.group(4).startsWith("COMMIT")) {
             transactions++;

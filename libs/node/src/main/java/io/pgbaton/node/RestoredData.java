@@ -48,7 +48,7 @@ record RestoredData(
     private static final String RESULT = "pgbaton.restore_result";
 
     private static final int MEGABYTE = 20;
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /**
      * Restores the data from a backup and the archived WAL. Resumes the work of an interrupted run.
@@ -116,7 +116,7 @@ record RestoredData(
                             + source.address()
                             + " to accept connections from the replication role; on a new host, check settings"
                             + " that were restored with the backup, such as listen_addresses");
-            Wait.sleep(RETRY);
+            Wait.sleep(RETRY_DELAY);
         }
         Path copy = directory.replacement().clearStagingDirectory();
         long free = directory.replacement().freeBytes();

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 record UpgradedData(
         DataDirectory directory, PostgresTools tools, ClusterSpec spec, MajorUpgrade majorUpgrade) {
 
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final int RETRY_SECONDS = 60;
 
     /** Takes a base backup of a node of the active side. */
@@ -147,7 +147,7 @@ record UpgradedData(
         if (Thread.currentThread().isInterrupted()) {
             throw new BackupException("the upgrade was canceled");
         }
-        Wait.sleep(RETRY);
+        Wait.sleep(RETRY_DELAY);
     }
 
     private List<AutoConf.Setting> settings(String primary, int port) {

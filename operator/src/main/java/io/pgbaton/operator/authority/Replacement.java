@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Replacement {
 
     /** The time within which a kubelet updates a mounted Secret, and the server reloads it. */
-    private static final Duration RELOAD = Duration.ofMinutes(2);
+    private static final Duration RELOAD_TIME = Duration.ofMinutes(2);
 
     /** Everything that uses the CA's certificates. */
     interface Users {
@@ -60,7 +60,7 @@ final class Replacement {
         if (step != Authority.Step.ISSUE && !users.restartEtcd(authority)) {
             return Optional.of(waiting("etcd's members to restart"));
         }
-        if (step != Authority.Step.DISTRUST && now.isBefore(since.at().plus(RELOAD))) {
+        if (step != Authority.Step.DISTRUST && now.isBefore(since.at().plus(RELOAD_TIME))) {
             return Optional.of(waiting("the pods to load their Secrets"));
         }
         if (step == Authority.Step.TRUST && !switching) {

@@ -16,19 +16,20 @@ public final class ControlPlaneSpread {
 
     private static final Logger LOG = Logger.getLogger(ControlPlaneSpread.class);
 
-    private final ControlPlane plane;
+    private final ControlPlane controlPlane;
     private final Map<String, Rebalancing> byComponent = new LinkedHashMap<>();
 
-    public ControlPlaneSpread(ControlPlane plane) {
-        this.plane = plane;
+    public ControlPlaneSpread(ControlPlane controlPlane) {
+        this.controlPlane = controlPlane;
         List.of(Placement.MONITOR, Placement.ETCD, Placement.COORDINATOR)
                 .forEach(component ->
-                        byComponent.put(component, new Rebalancing(plane.hosts()::fits)));
+                        byComponent.put(component, new Rebalancing(controlPlane.hosts()::fits)));
     }
 
     /** Evicts at most one pod of each component, as far as its disruption budget allows. */
     public void advance() {
-        plane.hosts()
+        controlPlane
+                .hosts()
                 .placement()
                 .ifPresent(placement ->
                         byComponent.forEach((component, rebalancing) ->
@@ -38,8 +39,11 @@ public final class ControlPlaneSpread {
     private void advance(Placement placement, String component, Rebalancing rebalancing) {
         Optional<Pod> next =
                 rebalancing.next(
-                        placement.pods(component), _ -> true, placement, plane.clock().instant());
-        if (next.isPresent() && plane.objects().evict(next.get())) {
+                        placement.pods(component),
+                        _ -> true,
+                        placement,
+                        controlPlane.clock().instant());
+        if (next.isPresent() && controlPlane.objects().evict(next.get())) {
             LOG.infof(
                     "evicted a pod that shares its host or zone pod=%s host=%s",
                     next.get().getMetadata().getName(), next.get().getSpec().getNodeName());

@@ -43,16 +43,16 @@ public final class ManagedCluster {
      * The interval at which an unchanged resource is applied again, to replace deleted objects,
      * renew certificates, and read the Secrets that it names.
      */
-    private static final Duration REAPPLY = Duration.ofMinutes(1);
+    private static final Duration REAPPLY_INTERVAL = Duration.ofMinutes(1);
 
     private static final Finding NOT_DECLARED =
             Finding.unknown(
                     "NotDeclared",
                     "The cluster is not declared in etcd; see the condition Accepted.");
 
-    private final ControlPlane plane;
+    private final ControlPlane controlPlane;
     private final RolloutSteps steps;
-    private final QuietPeriod quiet = new QuietPeriod();
+    private final QuietPeriod quietPeriod = new QuietPeriod();
     private final StatusEvents events = new StatusEvents();
     private final PodMetadata metadata;
     private final NodePlacement placement;
@@ -64,15 +64,15 @@ public final class ManagedCluster {
 
     private record Applied(String version, Instant at, Finding result) {}
 
-    public ManagedCluster(ControlPlane plane) {
-        this.plane = plane;
-        this.metadata = new PodMetadata(plane.objects());
-        this.steps = new RolloutSteps(plane);
-        this.placement = new NodePlacement(plane);
+    public ManagedCluster(ControlPlane controlPlane) {
+        this.controlPlane = controlPlane;
+        this.metadata = new PodMetadata(controlPlane.objects());
+        this.steps = new RolloutSteps(controlPlane);
+        this.placement = new NodePlacement(controlPlane);
     }
 
     public QuietPeriod quietPeriod() {
-        return quiet;
+        return quietPeriod;
     }
 
     public StatusEvents events() {
@@ -81,7 +81,7 @@ public final class ManagedCluster {
 
     public Observation reconcile(BatonCluster resource) {
         Names names = Names.of(resource);
-        if (!plane.installation().manages(names.namespace())) {
+        if (!controlPlane.installation().manages(names.namespace())) {
             String why =
                     "the operator has no permissions in this namespace; add "
                             + names.namespace()
@@ -94,13 +94,14 @@ public final class ManagedCluster {
         }
         Finding accepted = apply(resource);
         List<Pod> pods =
-                plane.objects()
+                controlPlane
+                        .objects()
                         .pods(names.namespace(), Map.of(Names.CLUSTER_LABEL, names.cluster()));
         Finding unavailable = NOT_DECLARED;
         try {
-            plane.hosts().placement().ifPresent(hosts -> metadata.labelZones(pods, hosts));
-            if (DeclaredFile.of(plane.store(), names.cluster()).current().isPresent()) {
-                return observe(RecordedSides.of(plane, resource), accepted, pods);
+            controlPlane.hosts().placement().ifPresent(hosts -> metadata.labelZones(pods, hosts));
+            if (DeclaredFile.of(controlPlane.store(), names.cluster()).current().isPresent()) {
+                return observe(RecordedSides.of(controlPlane, resource), accepted, pods);
             }
         } catch (StoreUnavailable e) {
             unavailable =
@@ -133,13 +134,15 @@ public final class ManagedCluster {
         ClusterStatus status =
                 new StatusReader(
                                 addresses ->
-                                        plane.monitors().fetchCluster(addresses, names.cluster()),
-                                plane.clock().instant())
-                        .read(plane.store(), names.cluster());
+                                        controlPlane
+                                                .monitors()
+                                                .fetchCluster(addresses, names.cluster()),
+                                controlPlane.clock().instant())
+                        .read(controlPlane.store(), names.cluster());
         Optional<MountedFiles.Stored> stored = Optional.ofNullable(files);
         Optional<Topology> topology = Optional.ofNullable(status.topology());
         boolean adopted = topology.isPresent();
-        Map<String, PodReport> reports = PodReport.readAll(plane.store(), names.cluster());
+        Map<String, PodReport> reports = PodReport.readAll(controlPlane.store(), names.cluster());
         Optional<Finding> importing =
                 new ImportStatus(reports.get(PodReport.IMPORT))
                         .pending()
@@ -158,13 +161,13 @@ public final class ManagedCluster {
         }
         stored.ifPresent(current -> metadata.refreshFiles(all, current.version(), adopted));
         BackupStatus backups =
-                new BackupScheduling(plane, blueprint)
+                new BackupScheduling(controlPlane, blueprint)
                         .reconcile(
                                 status,
                                 pods,
                                 stored.map(MountedFiles.Stored::location).orElse(null));
         PodResults results = new PodResults(pods, nodes, reports);
-        VersionUpgrade upgrade = new VersionUpgrade(plane, blueprint, recorded.upgrade());
+        VersionUpgrade upgrade = new VersionUpgrade(controlPlane, blueprint, recorded.upgrade());
         // An upgrade suspends rollouts, because it allows no switchover.
         Finding progressing = upgrade.open().map(upgrade::follow).orElse(null);
         if (progressing == null) {
@@ -204,18 +207,18 @@ public final class ManagedCluster {
     }
 
     private Finding apply(BatonCluster resource) {
-        Instant now = plane.clock().instant();
+        Instant now = controlPlane.clock().instant();
         Applied last = applied;
         if (last == null
                 || !last.version().equals(version(resource))
                 || !last.result().isTrue()
-                || now.isAfter(last.at().plus(REAPPLY))) {
+                || now.isAfter(last.at().plus(REAPPLY_INTERVAL))) {
             files = null;
             last =
                     new Applied(
                             version(resource),
                             now,
-                            new Provisioning(plane, resource).run(stored -> files = stored));
+                            new Provisioning(controlPlane, resource).run(stored -> files = stored));
             applied = last;
         }
         return last.result();
@@ -227,7 +230,8 @@ public final class ManagedCluster {
     private Optional<Finding> lostVolume(Names names, Topology topology, PodGroup nodes) {
         String primary = topology.primary();
         return nodes.names(PodGroup.Member::ready).contains(primary)
-                        || !Volumes.isNewerThan(plane.objects(), names, primary, topology.since())
+                        || !Volumes.isNewerThan(
+                                controlPlane.objects(), names, primary, topology.since())
                 ? Optional.empty()
                 : Optional.of(
                         Finding.no(
@@ -248,11 +252,12 @@ public final class ManagedCluster {
                         Collectors.joining(
                                 "/",
                                 resource.getMetadata().getGeneration() + "/",
-                                "/" + plane.authority().version()));
+                                "/" + controlPlane.authority().version()));
     }
 
     private PodGroup group(Names names, String name, List<Pod> pods) {
-        return plane.objects()
+        return controlPlane
+                .objects()
                 .statefulSet(names.namespace(), name, names.labels())
                 .map(set -> PodGroup.of(set, pods))
                 .orElse(PodGroup.NONE);

@@ -48,7 +48,7 @@ final class MountedFiles {
             Sides sides,
             boolean importing) {}
 
-    private final ControlPlane plane;
+    private final ControlPlane controlPlane;
     private final Blueprint blueprint;
     private final List<ConfigMap> configuration;
     private final Map<String, String> passwords;
@@ -74,7 +74,7 @@ final class MountedFiles {
      * @throws NotAccepted if the resource or one of its Secrets is invalid
      */
     MountedFiles(
-            ControlPlane plane,
+            ControlPlane controlPlane,
             Blueprint blueprint,
             Map<String, String> passwords,
             Map<String, String> parameters,
@@ -83,14 +83,15 @@ final class MountedFiles {
             boolean imported) {
         this.passwords = passwords;
         this.hasData = hasData;
-        this.plane = plane;
+        this.controlPlane = controlPlane;
         this.blueprint = blueprint;
         Map<String, String> mounted =
-                plane.objects()
+                controlPlane
+                        .objects()
                         .secretValues(blueprint.owned(blueprint.names().object(Secrets.SETUP)));
         configuration = ConfigFiles.of(blueprint);
         logins =
-                new RolePasswords(plane.objects(), blueprint)
+                new RolePasswords(controlPlane.objects(), blueprint)
                         .read(Objects.requireNonNull(passwords.get(Roles.APPLICATION)));
         tasks = new TreeMap<>(upgrade);
         if (!imported) {
@@ -114,7 +115,8 @@ final class MountedFiles {
         Names names = blueprint.names();
         Repositories repositories =
                 new Repositories(
-                        blueprint, secret -> plane.objects().userSecret(names.namespace(), secret));
+                        blueprint,
+                        secret -> controlPlane.objects().userSecret(names.namespace(), secret));
         repository = repositories.own();
         firstStart =
                 hasData
@@ -135,18 +137,20 @@ final class MountedFiles {
                 : ImportFiles.of(
                         blueprint.resource(),
                         wanted,
-                        plane.objects().userSecret(blueprint.names().namespace(), wanted.secret()),
+                        controlPlane
+                                .objects()
+                                .userSecret(blueprint.names().namespace(), wanted.secret()),
                         rolePasswords);
     }
 
     /** Stores the files. The cluster file must be in etcd. */
     Stored store() {
         Names names = blueprint.names();
-        String authority = plane.authority().current().trusted();
+        String authority = controlPlane.authority().current().trusted();
         // If etcd loses the primary's report, these revisions change, so it reports again.
         List<Long> declared =
                 Stream.of(Key.spec(names.cluster()), Key.file(names.cluster()))
-                        .flatMap(key -> plane.store().get(key).stream())
+                        .flatMap(key -> controlPlane.store().get(key).stream())
                         .map(Versioned::createRevision)
                         .toList();
         logins.forEach((role, password) ->
@@ -158,7 +162,7 @@ final class MountedFiles {
                                 poolUsers.containsKey(role),
                                 password,
                                 authority)));
-        configuration.forEach(plane.objects()::apply);
+        configuration.forEach(controlPlane.objects()::apply);
         put(blueprint.owned(names.object(Secrets.MOUNTED_PASSWORDS)), passwords);
         put(blueprint.owned(names.object(Secrets.POOL_USERS)), Secrets.poolUsers(poolUsers));
         if (!repository.isEmpty()) {
@@ -191,6 +195,6 @@ final class MountedFiles {
     }
 
     private void put(ObjectMeta secret, Map<String, String> values) {
-        plane.objects().updateSecret(secret, _ -> values);
+        controlPlane.objects().updateSecret(secret, _ -> values);
     }
 }

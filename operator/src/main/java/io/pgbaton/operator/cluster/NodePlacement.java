@@ -15,12 +15,12 @@ import java.util.Optional;
 /** Examines where one cluster's PostgreSQL pods run. Used by one thread at a time. */
 final class NodePlacement {
 
-    private final ControlPlane plane;
+    private final ControlPlane controlPlane;
     private final Rebalancing rebalancing;
 
-    NodePlacement(ControlPlane plane) {
-        this.plane = plane;
-        this.rebalancing = new Rebalancing(plane.hosts()::fits);
+    NodePlacement(ControlPlane controlPlane) {
+        this.controlPlane = controlPlane;
+        this.rebalancing = new Rebalancing(controlPlane.hosts()::fits);
     }
 
     /**
@@ -29,7 +29,7 @@ final class NodePlacement {
      */
     Optional<Finding> examine(
             String cluster, Topology topology, List<Pod> pods, ClusterSpec.WhenShort whenShort) {
-        Placement placement = plane.hosts().placement().orElse(null);
+        Placement placement = controlPlane.hosts().placement().orElse(null);
         if (placement == null) {
             return Optional.of(
                     Finding.unknown(
@@ -39,10 +39,10 @@ final class NodePlacement {
         SharedFate fate =
                 new SharedFate(
                         placement,
-                        plane.installation().etcd().size(),
+                        controlPlane.installation().etcd().size(),
                         topology,
                         Names.podsOf(Names.POSTGRES, pods));
-        new PlacementForecast(plane.store(), cluster)
+        new PlacementForecast(controlPlane.store(), cluster)
                 .update(topology.epoch(), fate.losses(whenShort));
         return fate.condition();
     }
@@ -52,7 +52,8 @@ final class NodePlacement {
      */
     Optional<String> misplaced(Topology topology, List<Pod> pods) {
         boolean spare = topology.rules().stream().allMatch(rule -> rule.voters().size() > rule.n());
-        return plane.hosts()
+        return controlPlane
+                .hosts()
                 .placement()
                 .filter(_ -> spare)
                 .flatMap(placement ->
@@ -60,7 +61,7 @@ final class NodePlacement {
                                 Names.podsOf(Names.POSTGRES, pods),
                                 pod -> !pod.getMetadata().getName().equals(topology.primary()),
                                 placement,
-                                plane.clock().instant()))
+                                controlPlane.clock().instant()))
                 .map(pod -> pod.getMetadata().getName());
     }
 }

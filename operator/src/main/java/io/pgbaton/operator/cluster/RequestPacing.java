@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestPacing {
 
-    private static final Duration FIRST = Duration.ofSeconds(20);
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(20);
     private static final Duration MAX_DELAY = Duration.ofHours(1);
 
     private @Nullable Object attempted;
-    private final Backoff delays = new Backoff(FIRST, MAX_DELAY);
+    private final Backoff delays = new Backoff(FIRST_DELAY, MAX_DELAY);
     private Instant notBefore = Instant.MIN;
 
     /**

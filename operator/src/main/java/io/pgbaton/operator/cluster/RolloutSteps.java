@@ -23,12 +23,12 @@ final class RolloutSteps {
 
     private static final String UPDATING = "Updating";
 
-    private final ControlPlane plane;
+    private final ControlPlane controlPlane;
     private RequestPacing requests = new RequestPacing();
     private @Nullable String lastRequest;
 
-    RolloutSteps(ControlPlane plane) {
-        this.plane = plane;
+    RolloutSteps(ControlPlane controlPlane) {
+        this.controlPlane = controlPlane;
     }
 
     /**
@@ -45,7 +45,8 @@ final class RolloutSteps {
         }
         return switch (step) {
             case Rollout.Step.Done _ ->
-                    plane.authority()
+                    controlPlane
+                            .authority()
                             .progress()
                             .orElse(Finding.no("UpToDate", "No change is in progress."));
             case Rollout.Step.Wait(String why) ->
@@ -58,7 +59,7 @@ final class RolloutSteps {
                         resource.getMetadata().getNamespace(), name);
                 pods.stream()
                         .filter(pod -> pod.getMetadata().getName().equals(name))
-                        .forEach(pod -> plane.objects().client().resource(pod).delete());
+                        .forEach(pod -> controlPlane.objects().client().resource(pod).delete());
                 yield Finding.yes(UPDATING, "Replacing the pod " + name + ".");
             }
             case Rollout.Step.Restart(String node) ->
@@ -101,9 +102,10 @@ final class RolloutSteps {
             String action,
             Function<@Nullable String, OperationRequest> request) {
         EtcdOperations operations =
-                new EtcdOperations(plane.store(), Names.of(resource).cluster(), plane.clock());
+                new EtcdOperations(
+                        controlPlane.store(), Names.of(resource).cluster(), controlPlane.clock());
         try {
-            if (requests.tryAttempt(List.of(version, step), plane.clock().instant())) {
+            if (requests.tryAttempt(List.of(version, step), controlPlane.clock().instant())) {
                 Requester requester =
                         Declaration.requester(
                                 resource,

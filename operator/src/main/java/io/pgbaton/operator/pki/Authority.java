@@ -49,7 +49,7 @@ public final class Authority {
     private static final Duration CA_VALIDITY = Duration.ofDays(3650);
     private static final Duration CA_RENEWAL = Duration.ofDays(1000);
     private static final Duration VALIDITY = Duration.ofDays(800);
-    private static final Duration RENEWAL = Duration.ofDays(90);
+    private static final Duration RENEWAL_PERIOD = Duration.ofDays(90);
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
     private static final int DNS_NAME = 2;
 
@@ -224,7 +224,7 @@ public final class Authority {
         }
         try {
             X509Certificate issued = Pem.certificate(files.getOrDefault(CERTIFICATE, ""));
-            return isValidUntil(issued, now.plus(RENEWAL))
+            return isValidUntil(issued, now.plus(RENEWAL_PERIOD))
                     && issued.getSubjectX500Principal()
                             .getName()
                             .equals("CN=" + subject.commonName())

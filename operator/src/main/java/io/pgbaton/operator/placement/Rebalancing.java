@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class Rebalancing {
 
     /** The interval at which hosts are checked again if no pod's volume or requests fitted them. */
-    private static final Duration RECHECK = Duration.ofMinutes(1);
+    private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(1);
 
-    private static final Duration REPLACEMENT = Duration.ofMinutes(15);
+    private static final Duration REPLACEMENT_TIMEOUT = Duration.ofMinutes(15);
 
     private final BiPredicate<Pod, Host> fits;
     private @Nullable Attempt attempt;
@@ -55,7 +55,7 @@ public final class Rebalancing {
         boolean incomplete =
                 last != null
                         && group.size() < last.pods()
-                        && now.isBefore(last.at().plus(REPLACEMENT));
+                        && now.isBefore(last.at().plus(REPLACEMENT_TIMEOUT));
         if (incomplete || !group.stream().allMatch(Placement::serves)) {
             return Optional.empty();
         }
@@ -73,7 +73,7 @@ public final class Rebalancing {
                             .filter(pod -> pod.getMetadata().getUid().equals(last.uid()))
                             .findAny();
             boolean replaced = last.uid() != null && chosen.isEmpty();
-            if (replaced || now.isBefore(last.at().plus(RECHECK))) {
+            if (replaced || now.isBefore(last.at().plus(RECHECK_INTERVAL))) {
                 return chosen.filter(movable);
             }
         }

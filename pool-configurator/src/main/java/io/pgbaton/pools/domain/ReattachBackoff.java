@@ -20,7 +20,7 @@ public record ReattachBackoff(Map<String, NodeBackoff> nodes) {
     /** The initial state, in which no node has been detached. */
     public static final ReattachBackoff NONE = new ReattachBackoff(Map.of());
 
-    private static final Duration FIRST = Duration.ofSeconds(30);
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(30);
     private static final Duration MAX_DELAY = Duration.ofHours(1);
     private static final Duration STABLE_AFTER = Duration.ofMinutes(15);
 
@@ -91,7 +91,7 @@ public record ReattachBackoff(Map<String, NodeBackoff> nodes) {
     }
 
     private static Duration pause(int tries) {
-        Duration pause = FIRST.multipliedBy(1L << Math.min(tries, 7));
+        Duration pause = FIRST_DELAY.multipliedBy(1L << Math.min(tries, 7));
         return pause.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : pause;
     }
 }

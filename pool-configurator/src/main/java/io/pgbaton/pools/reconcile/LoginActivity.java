@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class LoginActivity {
 
     /** How long the server connections must be unchanged. */
-    private static final Duration STABLE = Duration.ofSeconds(1);
+    private static final Duration STABLE_AFTER = Duration.ofSeconds(1);
 
     /** The time after which any moment between two logins is accepted. */
     private static final Duration ACCEPT_UNSTABLE = Duration.ofSeconds(10);
@@ -50,7 +50,7 @@ final class LoginActivity {
         }
         previous = sample;
         return sample.loggingIn() == 0
-                && (hasElapsed(changed, STABLE) || hasElapsed(began, ACCEPT_UNSTABLE));
+                && (hasElapsed(changed, STABLE_AFTER) || hasElapsed(began, ACCEPT_UNSTABLE));
     }
 
     /** Discards the samples so far, without extending the deadline. */

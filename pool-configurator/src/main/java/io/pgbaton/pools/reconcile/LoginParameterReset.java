@@ -25,7 +25,7 @@ final class LoginParameterReset {
      * How long clients must wait without a server connection before a reset is needed: about 30
      * login attempts with the recommended {@code server_login_retry}.
      */
-    private static final Duration STARVED = Duration.ofSeconds(3);
+    private static final Duration STARVED_AFTER = Duration.ofSeconds(3);
 
     private final InstantSource clock;
     private final Map<String, Instant> starvedSince = new HashMap<>();
@@ -47,7 +47,7 @@ final class LoginParameterReset {
                 Instant since = starvedSince.computeIfAbsent(database, _ -> now);
                 // Logins may have been failing for any length of time before this configurator
                 // started.
-                if (first || !now.isBefore(since.plus(STARVED))) {
+                if (first || !now.isBefore(since.plus(STARVED_AFTER))) {
                     pending.add(database);
                 }
                 continue;

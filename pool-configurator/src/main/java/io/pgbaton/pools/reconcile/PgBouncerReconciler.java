@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class PgBouncerReconciler implements PoolReconciler {
 
     private static final Logger LOG = Logger.getLogger(PgBouncerReconciler.class);
-    private static final Duration PAUSE_ANSWER = Duration.ofMillis(20);
+    private static final Duration PAUSE_RESPONSE_TIMEOUT = Duration.ofMillis(20);
     private static final int MAX_PASSES = 8;
 
     /**
@@ -113,7 +113,7 @@ final class PgBouncerReconciler implements PoolReconciler {
                 return Outcome.UNDERWAY;
             }
             pauseRequested = null;
-            pgbouncer.console().pause(databases, PAUSE_ANSWER);
+            pgbouncer.console().pause(databases, PAUSE_RESPONSE_TIMEOUT);
             paused.run();
         }
         pauseRequested = null;
@@ -298,7 +298,7 @@ final class PgBouncerReconciler implements PoolReconciler {
         LOG.debugf("performing a PgBouncer action %s action=%s", identity, action);
         switch (action) {
             case PgBouncerAction.Pause pause ->
-                    pgbouncer.console().pause(List.of(pause.database()), PAUSE_ANSWER);
+                    pgbouncer.console().pause(List.of(pause.database()), PAUSE_RESPONSE_TIMEOUT);
             case PgBouncerAction.WriteFragment write ->
                     unhardened |= pgbouncer.fragment().replace(write.fragment());
             case PgBouncerAction.Reload reload -> renewal.reloadNow();

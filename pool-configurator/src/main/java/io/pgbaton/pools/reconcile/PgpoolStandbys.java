@@ -23,7 +23,7 @@ final class PgpoolStandbys {
     private final Pgpool pgpool;
     private final ManualChanges maintenance;
     private final InstantSource clock;
-    private final Set<String> judged = new HashSet<>();
+    private final Set<String> evaluated = new HashSet<>();
     private ReattachBackoff reattachBackoff = ReattachBackoff.NONE;
     private Set<String> streaming = Set.of();
     private boolean noneKept;
@@ -64,7 +64,7 @@ final class PgpoolStandbys {
                         .filter(node -> !used.contains(node) && !node.equals(primary))
                         .collect(toSet());
         reattachBackoff = reattachBackoff.afterCheck(used, out, clock.instant());
-        judged.retainAll(out);
+        evaluated.retainAll(out);
         if (out.isEmpty() && noneKept) {
             return out;
         }
@@ -93,12 +93,13 @@ final class PgpoolStandbys {
         Set<String> kept = new HashSet<>(before);
         kept.retainAll(out);
         Set<String> open = new HashSet<>(out);
-        open.removeIf(node -> kept.contains(node) || judged.contains(node) && !due.contains(node));
+        open.removeIf(
+                node -> kept.contains(node) || evaluated.contains(node) && !due.contains(node));
         if (!open.isEmpty()) {
             Set<String> taken = new HashSet<>(pgpool.manuallyDetached(backends, streaming));
             taken.retainAll(open);
             kept.addAll(taken);
-            judged.addAll(open);
+            evaluated.addAll(open);
         }
         if (!kept.equals(before)) {
             maintenance.replace(kept);

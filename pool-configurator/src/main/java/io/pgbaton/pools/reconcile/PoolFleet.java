@@ -26,18 +26,18 @@ public final class PoolFleet implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PoolFleet.class);
 
-    private final Predicate<String> own;
+    private final Predicate<String> managesPool;
     private final Function<PoolIdentity, PoolWorker> factory;
     private final Map<String, Map<String, PoolWorker>> workers = new ConcurrentHashMap<>();
 
     /**
      * Creates a fleet without workers.
      *
-     * @param own whether this configurator manages the pool with the given name
+     * @param managesPool whether this configurator manages the pool with the given name
      * @param factory creates a worker without starting it
      */
-    public PoolFleet(Predicate<String> own, Function<PoolIdentity, PoolWorker> factory) {
-        this.own = own;
+    public PoolFleet(Predicate<String> managesPool, Function<PoolIdentity, PoolWorker> factory) {
+        this.managesPool = managesPool;
         this.factory = factory;
     }
 
@@ -67,7 +67,7 @@ public final class PoolFleet implements AutoCloseable {
             return declared;
         }
         for (ClusterSpec.Pool pool : spec.pools()) {
-            if (!own.test(pool.name())) {
+            if (!managesPool.test(pool.name())) {
                 continue;
             }
             PoolIdentity identity = PoolIdentity.of(spec, pool);

@@ -32,7 +32,7 @@ final class PoolReporter implements AutoCloseable {
 
     private final PoolIdentity identity;
     private final PoolPorts ports;
-    private final ExecutorService afterwards =
+    private final ExecutorService reportExecutor =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("pool-reporter").factory());
     private volatile Epoch recorded = Epoch.NONE;
     private volatile @Nullable Target recordedTarget;
@@ -59,7 +59,7 @@ final class PoolReporter implements AutoCloseable {
     void paused(String reason, Duration took) {
         ports.meter().recordPaused(took);
         Instant at = now();
-        afterwards.execute(() -> {
+        reportExecutor.execute(() -> {
             LOG.infof("pool paused %s reason=%s tookMillis=%s", identity, reason, millis(took));
             ports.events()
                     .accept(
@@ -95,7 +95,7 @@ final class PoolReporter implements AutoCloseable {
 
     void resumed(String reason) {
         Instant at = now();
-        afterwards.execute(() -> {
+        reportExecutor.execute(() -> {
             LOG.infof("pool resumed %s reason=%s", identity, reason);
             ports.events()
                     .accept(
@@ -119,7 +119,7 @@ final class PoolReporter implements AutoCloseable {
             return;
         }
         Instant at = now();
-        afterwards.execute(() -> {
+        reportExecutor.execute(() -> {
             try {
                 boolean first = ports.applied().raise(target);
                 recorded = target.epoch();
@@ -160,7 +160,7 @@ final class PoolReporter implements AutoCloseable {
     void drifted(Epoch epoch, String expected, String found) {
         ports.meter().recordDrift();
         Instant at = now();
-        afterwards.execute(() -> {
+        reportExecutor.execute(() -> {
             LOG.warnf(
                     "pool configuration drifted %s epoch=%s expected=%s found=%s",
                     identity, epoch, expected, found);
@@ -187,7 +187,7 @@ final class PoolReporter implements AutoCloseable {
         }
         failure = reason;
         Instant at = now();
-        afterwards.execute(() -> {
+        reportExecutor.execute(() -> {
             LOG.warnf("pool reconciliation failed %s epoch=%s reason=%s", identity, epoch, reason);
             ports.events()
                     .accept(
@@ -207,12 +207,12 @@ final class PoolReporter implements AutoCloseable {
 
     /** Runs a slow action on the reporting thread. */
     void runLater(Runnable action) {
-        afterwards.execute(action);
+        reportExecutor.execute(action);
     }
 
     @Override
     public void close() {
-        afterwards.close();
+        reportExecutor.close();
     }
 
     private Instant now() {

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class PoolWorker implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PoolWorker.class);
-    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(100);
     private static final Duration MAX_RETRY = Duration.ofSeconds(1);
 
     /**
@@ -61,7 +61,7 @@ public final class PoolWorker implements AutoCloseable {
 
     private final PoolIdentity identity;
     private final PoolPorts ports;
-    private final Duration bound;
+    private final Duration maxPause;
     private final Duration interval;
     private final PoolReporter reporter;
     private final LastCheck last;
@@ -81,15 +81,17 @@ public final class PoolWorker implements AutoCloseable {
     /**
      * Creates a worker without starting it.
      *
-     * @param bound how long clients may be paused while the primary is only suspected
+     * @param maxPause how long clients may be paused while the primary is only suspected
      * @param interval the time between checks while nothing changes
      */
-    public PoolWorker(PoolIdentity identity, PoolPorts ports, Duration bound, Duration interval) {
+    public PoolWorker(
+            PoolIdentity identity, PoolPorts ports, Duration maxPause, Duration interval) {
         this.identity = identity;
         this.ports = ports;
-        this.bound = bound;
+        this.maxPause = maxPause;
         this.interval = interval;
-        this.retries = new Backoff(RETRY, Collections.min(List.of(interval, MAX_RETRY)));
+        this.retries =
+                new Backoff(FIRST_RETRY_DELAY, Collections.min(List.of(interval, MAX_RETRY)));
         this.reporter = new PoolReporter(identity, ports);
         this.last = new LastCheck(ports.clock());
         this.reconciler =
@@ -204,7 +206,7 @@ public final class PoolWorker implements AutoCloseable {
         PoolDeclaration now = effective;
         Target target = now.target();
         if (target == null || !loadAppliedEpoch()) {
-            return target == null ? interval : RETRY;
+            return target == null ? interval : FIRST_RETRY_DELAY;
         }
         if (now.pauseReason() != null && !identity.spec().type().queues()) {
             // The primary is about to change and this pool cannot queue its clients, so wait for
@@ -213,7 +215,7 @@ public final class PoolWorker implements AutoCloseable {
         }
         Instant began = ports.clock().instant();
         PoolState before = state;
-        PoolState after = PoolTransitions.next(before, now, began, bound);
+        PoolState after = PoolTransitions.next(before, now, began, maxPause);
         state = after;
         boolean newPause = after.queues() && !before.queues();
         try {
@@ -230,7 +232,7 @@ public final class PoolWorker implements AutoCloseable {
         } catch (ConsoleFailure | IOException e) {
             reporter.reportFailure(target.epoch(), String.valueOf(e.getMessage()));
             boolean urgent = after.queues() || pauseReported || after instanceof Turning;
-            return urgent ? RETRY : retries.next();
+            return urgent ? FIRST_RETRY_DELAY : retries.next();
         }
     }
 

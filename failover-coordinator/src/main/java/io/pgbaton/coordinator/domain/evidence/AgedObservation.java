@@ -24,7 +24,7 @@ public record AgedObservation(NodeObserved seen, Duration age, Duration validity
     /** An answer that takes longer than this is slow. Equals the monitors' default timeout. */
     public static final Duration SLOW_LATENCY = Duration.ofMillis(400);
 
-    private static final Duration RECENT = Duration.ofSeconds(10);
+    private static final Duration MAX_HINT_AGE = Duration.ofSeconds(10);
 
     public AgedObservation(NodeObserved seen, Duration age) {
         this(seen, age, MAX_AGE);
@@ -83,7 +83,7 @@ public record AgedObservation(NodeObserved seen, Duration age, Duration validity
      */
     public boolean hintsAtFailure() {
         NodeObserved.Heartbeat heartbeat = seen.heartbeat();
-        return age.compareTo(RECENT) <= 0
+        return age.compareTo(MAX_HINT_AGE) <= 0
                 && (!alive()
                         || (heartbeat != null
                                 && heartbeat.outcome() == HeartbeatOutcome.UNANSWERED));

@@ -23,9 +23,9 @@ import java.util.TreeMap;
  * read its clock after the request was sent. Without a poll, the base is the fastest arrival so
  * far, and the vantage counts only once that base has been stable for a second: a vantage that is
  * new, or whose arrivals keep getting faster, may be delivering a backlog. An arrival never
- * increases the base. The base grows only by the allowed clock {@link #DRIFT}, so a feed that lags
- * constantly stays late. A vantage whose clock was set back appears late, and cannot help to
- * declare the primary failed, until the next poll.
+ * increases the base. The base grows only by the allowed clock {@link #DRIFT_DIVISOR}, so a feed
+ * that lags constantly stays late. A vantage whose clock was set back appears late, and cannot help
+ * to declare the primary failed, until the next poll.
  *
  * <p>Not thread-safe.
  */
@@ -34,7 +34,7 @@ public final class LatestObservations {
     private static final long WINDOW_NANOS = Duration.ofSeconds(30).toNanos();
 
     /** The assumed limit of clock drift: one part in this many, or 200 ppm. */
-    private static final long DRIFT = 5000;
+    private static final long DRIFT_DIVISOR = 5000;
 
     private final Map<String, Map<String, Entry>> byNode = new HashMap<>();
     private final Map<String, Transit> transits = new HashMap<>();
@@ -88,7 +88,7 @@ public final class LatestObservations {
         }
 
         private long drifted(long now) {
-            return base + (now - baseAt) / DRIFT;
+            return base + (now - baseAt) / DRIFT_DIVISOR;
         }
 
         /**

@@ -22,7 +22,7 @@ public final class CalmEvidence {
     public static final Duration VALIDITY = Duration.ofSeconds(4);
 
     /** How long a standby must have been unreachable before that is no longer news. */
-    private static final Duration DOWN = Duration.ofSeconds(15);
+    private static final Duration KNOWN_DOWN_AFTER = Duration.ofSeconds(15);
 
     private CalmEvidence() {}
 
@@ -43,7 +43,7 @@ public final class CalmEvidence {
                 byVantage.put(vantage.getKey(), longer);
                 if (!longer.fresh()
                         || (!node.getKey().equals(primary)
-                                && longer.missedFor().compareTo(DOWN) >= 0)) {
+                                && longer.missedFor().compareTo(KNOWN_DOWN_AFTER) >= 0)) {
                     continue;
                 }
                 NodeState state = seen.state();

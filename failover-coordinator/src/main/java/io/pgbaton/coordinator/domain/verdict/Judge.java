@@ -23,7 +23,7 @@ public final class Judge {
      * How long voters must be dry before they count as connected but idle. The voters of a lost
      * host are cut off sooner, and a redial would delay its failover.
      */
-    private static final Duration IDLE = VoterEvidence.CUT_OFF_AFTER.plusSeconds(1);
+    private static final Duration IDLE_AFTER = VoterEvidence.CUT_OFF_AFTER.plusSeconds(1);
 
     private Judge() {}
 
@@ -145,7 +145,7 @@ public final class Judge {
         return primary.provenMissing().size() >= spec.failover().majority()
                 && !voters.starved()
                 && commits.dry().compareTo(spec.failover().silence()) >= 0
-                && commits.dry().compareTo(IDLE) >= 0;
+                && commits.dry().compareTo(IDLE_AFTER) >= 0;
     }
 
     /**

@@ -20,7 +20,7 @@ public record CommandRestart(
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** The number of checks that must agree, because a stopping server is briefly silent. */
-    private static final int SETTLED = 10;
+    private static final int AGREEING_CHECKS = 10;
 
     @Override
     public Optional<String> unavailableReason() {
@@ -66,7 +66,7 @@ public record CommandRestart(
     private NodeActivity.State awaitEndOfWork(String node) {
         NodeActivity.State state = NodeActivity.State.WORKING;
         int idle = 0;
-        while (idle < SETTLED && !Thread.currentThread().isInterrupted()) {
+        while (idle < AGREEING_CHECKS && !Thread.currentThread().isInterrupted()) {
             Wait.sleep(POLL);
             state = activity.of(node);
             idle = state == NodeActivity.State.WORKING ? 0 : idle + 1;

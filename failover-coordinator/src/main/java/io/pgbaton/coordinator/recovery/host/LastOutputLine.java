@@ -16,7 +16,7 @@ final class LastOutputLine {
     private static final int MAX_LENGTH = 300;
     private static final long TIMEOUT_MILLIS = 500;
 
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
     private volatile String line = "";
 
     private LastOutputLine() {}
@@ -40,7 +40,7 @@ final class LastOutputLine {
         } catch (IOException e) {
             // The program was killed. Keep the output that was read so far.
         } finally {
-            over.countDown();
+            ended.countDown();
         }
     }
 
@@ -56,7 +56,7 @@ final class LastOutputLine {
      * the program has exited.
      */
     String awaitLastLine() throws InterruptedException {
-        boolean _ = over.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        boolean _ = ended.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         return line;
     }
 }

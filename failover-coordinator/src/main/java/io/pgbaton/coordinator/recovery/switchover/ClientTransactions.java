@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class ClientTransactions {
 
-    private static final int LISTED = 5;
+    private static final int MAX_LISTED = 5;
     private static final String SUPERUSERS = "(select oid from pg_roles where rolsuper)";
 
     /** Runs a statement on the primary. */
@@ -84,7 +84,7 @@ public final class ClientTransactions {
             return Optional.empty();
         }
         List<String> sessions = new ArrayList<>();
-        for (int row = 0; row < Math.min(LISTED, rows.size()); row++) {
+        for (int row = 0; row < Math.min(MAX_LISTED, rows.size()); row++) {
             sessions.add(
                     "pid %s, user %s, application '%s', %s for %s s"
                             .formatted(
@@ -94,8 +94,8 @@ public final class ClientTransactions {
                                     rows.get(row, "state"),
                                     rows.get(row, "age")));
         }
-        if (rows.size() > LISTED) {
-            sessions.add("and " + (rows.size() - LISTED) + " more");
+        if (rows.size() > MAX_LISTED) {
+            sessions.add("and " + (rows.size() - MAX_LISTED) + " more");
         }
         return Optional.of(String.join("; ", sessions));
     }

@@ -29,7 +29,7 @@ final class ApplicationPools {
      * The time without a server connection after which a role counts as no longer in use, provided
      * that other roles are in use.
      */
-    private static final Duration RETIRED = Duration.ofHours(1);
+    private static final Duration ROLE_UNUSED_AFTER = Duration.ofHours(1);
 
     /**
      * The period over which observed logins are collected, because a poll catches a login in
@@ -43,7 +43,7 @@ final class ApplicationPools {
      * How long extra polls search for a pool's login attempts after it has lost its last server
      * connection.
      */
-    private static final Duration SEARCH = Duration.ofMinutes(1);
+    private static final Duration LOGIN_SEARCH_DURATION = Duration.ofMinutes(1);
 
     /** The maximum number of pools to report, which limits the size of an observation. */
     private static final int MAX_POOLS = 200;
@@ -130,7 +130,8 @@ final class ApplicationPools {
             }
             suspect |=
                     !pool.logins.isEmpty()
-                            || (pool.served != null && pool.served.isAfter(now.minus(SEARCH)));
+                            || (pool.served != null
+                                    && pool.served.isAfter(now.minus(LOGIN_SEARCH_DURATION)));
         }
         return suspect;
     }
@@ -145,7 +146,7 @@ final class ApplicationPools {
                         !pool.logins.isEmpty()
                                 || pool.served == null
                                 || (pool.served.isBefore(now)
-                                        && pool.served.isAfter(now.minus(SEARCH))));
+                                        && pool.served.isAfter(now.minus(LOGIN_SEARCH_DURATION))));
     }
 
     /**
@@ -155,7 +156,7 @@ final class ApplicationPools {
      */
     List<PoolObserved.Client> clients(Instant now) {
         Predicate<Pool> recent =
-                pool -> pool.served != null && pool.served.isAfter(now.minus(RETIRED));
+                pool -> pool.served != null && pool.served.isAfter(now.minus(ROLE_UNUSED_AFTER));
         Set<String> inUse = new HashSet<>();
         pools.forEach((name, pool) -> {
             if (recent.test(pool)) {

@@ -60,7 +60,7 @@ public final class PgBouncerObserver implements PoolObserver {
     /** The number of polls for which PgBouncer's settings are not read again in an idle cluster. */
     private static final int POLLS_PER_SETTINGS = 5;
 
-    private static final Duration BETWEEN_SAMPLES = Duration.ofMillis(3);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(3);
 
     private final NodeDialer dialer;
     private final NodeAddress admin;
@@ -68,7 +68,7 @@ public final class PgBouncerObserver implements PoolObserver {
     private final List<String> databases;
     private final List<Node> nodes;
     private final Duration timeout;
-    private final Supplier<Instant> wall;
+    private final Supplier<Instant> wallClock;
     private final Addresses addresses = new Addresses();
     private final ApplicationPools applications;
     private @Nullable Session session;
@@ -99,14 +99,14 @@ public final class PgBouncerObserver implements PoolObserver {
             List<String> databases,
             List<Node> nodes,
             Duration timeout,
-            Supplier<Instant> wall) {
+            Supplier<Instant> wallClock) {
         this.dialer = dialer;
         this.admin = admin;
         this.login = login;
         this.databases = databases;
         this.nodes = nodes;
         this.timeout = timeout;
-        this.wall = wall;
+        this.wallClock = wallClock;
         this.applications = new ApplicationPools(databases, ownRole);
     }
 
@@ -145,7 +145,7 @@ public final class PgBouncerObserver implements PoolObserver {
                     cluster,
                     vantage,
                     admin.node(),
-                    wall.get(),
+                    wallClock.get(),
                     false,
                     List.of(),
                     Map.of(),
@@ -193,14 +193,14 @@ public final class PgBouncerObserver implements PoolObserver {
             }
         }
         Rows servers = console.query("SHOW SERVERS", timeout);
-        Instant now = wall.get();
+        Instant now = wallClock.get();
         boolean keepsServers =
                 paused.isEmpty() && full.isEmpty() && !"0".equals(settings.get("server_lifetime"));
         Rows pools = console.query("SHOW POOLS", timeout);
         for (int i = 0;
                 keepsServers && i < SAMPLES && applications.shouldPollAgain(pools, now);
                 i++) {
-            Wait.sleep(BETWEEN_SAMPLES);
+            Wait.sleep(SAMPLE_INTERVAL);
             pools = console.query("SHOW POOLS", timeout);
         }
         applications.update(pools, servers, keepsServers, now);
@@ -232,7 +232,7 @@ public final class PgBouncerObserver implements PoolObserver {
                 seen.cluster(),
                 seen.vantage(),
                 seen.pool(),
-                wall.get(),
+                wallClock.get(),
                 true,
                 seen.paused(),
                 seen.targets(),

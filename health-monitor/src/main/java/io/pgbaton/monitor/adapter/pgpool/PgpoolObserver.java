@@ -34,7 +34,7 @@ public final class PgpoolObserver implements PoolObserver {
     private final Role user;
     private final List<String> databases;
     private final List<Node> nodes;
-    private final Supplier<Instant> wall;
+    private final Supplier<Instant> wallClock;
 
     /**
      * Creates an observer without connecting.
@@ -49,12 +49,12 @@ public final class PgpoolObserver implements PoolObserver {
             Role user,
             List<String> databases,
             List<Node> nodes,
-            Supplier<Instant> wall) {
+            Supplier<Instant> wallClock) {
         this.pcp = pcp;
         this.user = user;
         this.databases = databases;
         this.nodes = nodes;
-        this.wall = wall;
+        this.wallClock = wallClock;
     }
 
     @Override
@@ -96,7 +96,7 @@ public final class PgpoolObserver implements PoolObserver {
                 cluster,
                 vantage,
                 pcp.node(),
-                wall.get(),
+                wallClock.get(),
                 reachable,
                 List.of(),
                 targets,

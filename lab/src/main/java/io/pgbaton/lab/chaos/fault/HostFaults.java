@@ -15,10 +15,10 @@ import java.util.Properties;
 /** Faults that kill, freeze or disconnect whole database hosts. */
 final class HostFaults {
     /** Slightly longer than {@code durability.shrinkAfter} in the lab's cluster file. */
-    private static final Duration SHRUNK = Duration.ofSeconds(13);
+    private static final Duration SHRINK_TIME = Duration.ofSeconds(13);
 
-    private static final Duration DETECTED = Duration.ofSeconds(4);
-    private static final Duration RESTART = Duration.ofSeconds(90);
+    private static final Duration DETECTION_TIME = Duration.ofSeconds(4);
+    private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(90);
 
     private HostFaults() {}
 
@@ -62,7 +62,7 @@ final class HostFaults {
 
     /** A shorter silence tests a false alarm, so it must not be prolonged until a failover. */
     private static boolean outlastsDetection(PlannedFault planned) {
-        return planned.lasts().compareTo(DETECTED) > 0;
+        return planned.lasts().compareTo(DETECTION_TIME) > 0;
     }
 
     /**
@@ -74,14 +74,14 @@ final class HostFaults {
         String primary = roles.primary();
         String standby = roles.standbys().get(planned.oneOf(roles.standbys().size()));
         Duration between =
-                planned.chance(0.25) ? SHRUNK : Duration.ofMillis(100 + planned.oneOf(2000));
+                planned.chance(0.25) ? SHRINK_TIME : Duration.ofMillis(100 + planned.oneOf(2000));
         return new Fault(
                         standby + ", " + primary + " " + between.toMillis() + " ms later",
                         List.of(standby, primary),
                         () -> {
                             lab.kill(standby);
                             pause(between);
-                            if (between.equals(SHRUNK)) {
+                            if (between.equals(SHRINK_TIME)) {
                                 roles.recordForecast().run();
                             }
                             lab.kill(primary);
@@ -90,7 +90,7 @@ final class HostFaults {
                             lab.restart(primary);
                             lab.restart(standby);
                         })
-                .losing(primary, between.equals(SHRUNK));
+                .losing(primary, between.equals(SHRINK_TIME));
     }
 
     /**
@@ -113,7 +113,7 @@ final class HostFaults {
                     nodes.forEach(lab::restart);
                     Await.until(
                             "a write through the pool while etcd is down",
-                            RESTART,
+                            RESTART_TIMEOUT,
                             Duration.ofMillis(200),
                             () -> poolAcceptsAWrite(lab));
                 },

@@ -17,7 +17,7 @@ import java.util.List;
 
 /** Faults that kill or stall PostgreSQL's processes while the host stays up. */
 final class PostgresFaults {
-    private static final Duration ORPHANS = Duration.ofMillis(500);
+    private static final Duration ORPHAN_EXIT_TIMEOUT = Duration.ofMillis(500);
 
     /**
      * The bytes left free on a full disk: too few to extend a table, but enough for files other
@@ -26,7 +26,7 @@ final class PostgresFaults {
     private static final long FREE_BYTES_WHEN_FULL = 8 << 10;
 
     private static final int SEGMENTS = 4;
-    private static final Duration ENDING = Duration.ofSeconds(30);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
     private PostgresFaults() {}
 
@@ -104,7 +104,7 @@ final class PostgresFaults {
     private static void awaitEndOrService(Lab lab, PostgresServer node) {
         Await.until(
                 node.name() + " to exit or to accept queries again",
-                ENDING,
+                EXIT_TIMEOUT,
                 () -> lab.state(node.name()) == HostState.DOWN || serves(node));
     }
 
@@ -160,7 +160,10 @@ final class PostgresFaults {
      */
     private static void endOrphans(Lab lab, String node) {
         try {
-            Await.until("the end of " + node, ORPHANS, () -> lab.state(node) == HostState.DOWN);
+            Await.until(
+                    "the end of " + node,
+                    ORPHAN_EXIT_TIMEOUT,
+                    () -> lab.state(node) == HostState.DOWN);
         } catch (LabFailure e) {
             lab.kill(node);
         }

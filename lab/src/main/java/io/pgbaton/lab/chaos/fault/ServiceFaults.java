@@ -8,7 +8,7 @@ import java.util.List;
 /** Faults that kill, freeze or shift the clock of servers other than PostgreSQL. */
 final class ServiceFaults {
     /** The probability that a coordinator fault targets the decider. */
-    private static final double DECIDER = 0.7;
+    private static final double DECIDER_PROBABILITY = 0.7;
 
     private static final List<Duration> STEPS =
             List.of(
@@ -94,7 +94,7 @@ final class ServiceFaults {
 
     private static String coordinator(PlannedFault planned, ClusterRoles roles) {
         List<String> all = roles.coordinators();
-        return planned.chance(DECIDER) || all.size() == 1
+        return planned.chance(DECIDER_PROBABILITY) || all.size() == 1
                 ? all.getFirst()
                 : all.get(1 + planned.oneOf(all.size() - 1));
     }

@@ -31,7 +31,7 @@ public final class History implements AutoCloseable {
     private final long begin = System.nanoTime();
     private final Writer file;
     private final Map<Long, Operation> pending = new TreeMap<>();
-    private final List<Operation> over = new ArrayList<>();
+    private final List<Operation> completed = new ArrayList<>();
     private long nextId = 1;
     private boolean closed;
 
@@ -66,7 +66,7 @@ public final class History implements AutoCloseable {
     public synchronized void appended(long id, AnsweringServer server) {
         if (pending.remove(id) instanceof Append asked) {
             Append append = asked.ended(now(), Ending.OK, server);
-            over.add(append);
+            completed.add(append);
             write(answer(append, server));
         }
     }
@@ -76,7 +76,7 @@ public final class History implements AutoCloseable {
             long id, AnsweringServer server, Map<Integer, List<Long>> seen) {
         if (pending.remove(id) instanceof Read asked) {
             Read read = asked.ended(now(), Ending.OK, server).with(seen);
-            over.add(read);
+            completed.add(read);
             ObjectNode line = answer(read, server);
             ObjectNode values = line.putObject("seen");
             seen.forEach((list, elements) -> {
@@ -96,7 +96,7 @@ public final class History implements AutoCloseable {
         Operation asked = pending.remove(id);
         if (asked != null) {
             Operation operation = asked.ended(now(), ending, null);
-            over.add(operation);
+            completed.add(operation);
             write(end(operation).put("error", error));
         }
     }
@@ -108,7 +108,7 @@ public final class History implements AutoCloseable {
 
     /** Returns all operations. Those still waiting for a response count as {@link Ending#INFO}. */
     public synchronized List<Operation> operations() {
-        List<Operation> all = new ArrayList<>(over);
+        List<Operation> all = new ArrayList<>(completed);
         all.addAll(pending.values());
         return all;
     }

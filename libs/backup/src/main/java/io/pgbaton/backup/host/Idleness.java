@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  */
 final class Idleness {
 
-    private static final Duration WORK = Duration.ofSeconds(1);
+    private static final Duration MIN_WORK_TIME = Duration.ofSeconds(1);
 
     private final ProcessHandle program;
     private final boolean counts;
@@ -37,7 +37,7 @@ final class Idleness {
                             .flatMap(process -> process.info().totalCpuDuration().stream())
                             .reduce(Duration.ZERO, Duration::plus);
             // The total decreases when one of the processes exits.
-            if (total.minus(worked).abs().compareTo(WORK) >= 0) {
+            if (total.minus(worked).abs().compareTo(MIN_WORK_TIME) >= 0) {
                 worked = total;
                 since = now;
             }

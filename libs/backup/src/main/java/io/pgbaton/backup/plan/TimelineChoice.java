@@ -21,7 +21,7 @@ record TimelineChoice(RepositoryContents contents, RecoveryTarget target, Runnin
      * A new primary first archives the last segments of the previous timeline, which may take this
      * long.
      */
-    private static final Duration OVERLAP = Duration.ofMinutes(2);
+    private static final Duration MAX_OVERLAP = Duration.ofMinutes(2);
 
     /**
      * Returns the branch to recover along. The repository must have a backup.
@@ -101,7 +101,7 @@ record TimelineChoice(RepositoryContents contents, RecoveryTarget target, Runnin
                 .timelines()
                 .headMap(branch.timeline())
                 .forEach((earlier, period) -> {
-                    if (period.last().isAfter(own.last().plus(OVERLAP))) {
+                    if (period.last().isAfter(own.last().plus(MAX_OVERLAP))) {
                         throw new UnreachableTarget(
                                 "timeline %d was last archived at %s, but the older timeline %d at %s, so two clusters may have used this repository; choose one with --timeline"
                                         .formatted(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ArchiverWait implements Restore.Archiver {
 
     /** The wait ends when the archiver has not archived any file for this long. */
-    static final Duration STALLED = Duration.ofSeconds(30);
+    static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final String HISTORY = ".history";
@@ -71,7 +71,7 @@ public final class ArchiverWait implements Restore.Archiver {
                     }
                     archived = count;
                     progressed = nanoTime.getAsLong();
-                } else if (nanoTime.getAsLong() - progressed > STALLED.toNanos()) {
+                } else if (nanoTime.getAsLong() - progressed > PROGRESS_TIMEOUT.toNanos()) {
                     return false;
                 }
                 Wait.sleep(POLL_INTERVAL);

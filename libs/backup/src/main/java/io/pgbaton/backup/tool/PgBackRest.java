@@ -36,12 +36,12 @@ final class PgBackRest implements BackupTool {
      * The minor number of the first 2.x release that supports PostgreSQL 17 (pgBackRest release
      * notes).
      */
-    private static final int OLDEST = 52;
+    private static final int OLDEST_MINOR = 52;
 
     private static final String JSON = "--output=json";
     private static final String PRIMARY_OVER_TLS = "--pg1-host-type=tls";
 
-    private static final int MISSING = 1;
+    private static final int EXIT_NOT_FOUND = 1;
     private static final int CONNECT_MILLIS = 5000;
 
     /** Matches pgBackRest's error for a file that cannot be decompressed or decrypted. */
@@ -138,12 +138,12 @@ final class PgBackRest implements BackupTool {
     public void check() {
         Program.Result ended = Program.run(List.of(program(), "version"));
         Matcher version = VERSION.matcher(ended.output().strip());
-        if (!version.matches() || Integer.parseInt(version.group(1)) < OLDEST) {
+        if (!version.matches() || Integer.parseInt(version.group(1)) < OLDEST_MINOR) {
             throw new BackupException(
                     "this host has "
                             + (ended.succeeded() ? ended.output().strip() : "no pgBackRest")
                             + "; PostgreSQL 17 needs pgBackRest 2."
-                            + OLDEST
+                            + OLDEST_MINOR
                             + " or later: install it on this host and on the nodes");
         }
         RepositoryFile.require(backup);
@@ -354,7 +354,7 @@ final class PgBackRest implements BackupTool {
         List<String> command = new ArrayList<>(PgBackRestSettings.FETCH);
         command.addAll(List.of("--pg1-path=" + data, "archive-get", file, to.toString()));
         Program.Result ended = run(command, Program.Limit.FILE);
-        if (ended.status() == MISSING) {
+        if (ended.status() == EXIT_NOT_FOUND) {
             return false;
         }
         if (!ended.succeeded() && DAMAGED.matcher(ended.output()).find()) {

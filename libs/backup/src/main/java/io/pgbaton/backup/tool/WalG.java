@@ -43,7 +43,7 @@ final class WalG implements BackupTool {
     private static final Pattern VERSION = Pattern.compile("version v?([1-9]\\d*(?:\\.\\d+)*)");
 
     /** WAL-G's exit status when the requested file is not in the repository. */
-    private static final int MISSING = 74;
+    private static final int EXIT_NOT_FOUND = 74;
 
     /** The repository directory that holds the WAL segments. */
     private static final String WAL = "wal_005";
@@ -341,7 +341,7 @@ final class WalG implements BackupTool {
                 Map.of("WALG_DOWNLOAD_CONCURRENCY", "1", "WALG_PREFETCH_DIR", data.toString());
         Program.Result ended =
                 run(alone, List.of("wal-fetch", file, to.toString()), Program.Limit.FILE);
-        if (ended.status() == MISSING) {
+        if (ended.status() == EXIT_NOT_FOUND) {
             return false;
         }
         if (!ended.succeeded()) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class EventQueueWriter implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(EventQueueWriter.class);
-    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     private final Store store;
     private final EventQueue queue;
@@ -54,7 +54,7 @@ public final class EventQueueWriter implements AutoCloseable {
         try {
             while (awaitEvent()) {
                 if (!flush()) {
-                    Wait.sleepOrThrow(RETRY);
+                    Wait.sleepOrThrow(RETRY_DELAY);
                 }
             }
         } catch (InterruptedException e) {

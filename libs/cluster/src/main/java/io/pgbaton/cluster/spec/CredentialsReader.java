@@ -49,7 +49,7 @@ final class CredentialsReader {
      * TLS options.
      */
     static ClusterSpec.Role role(Section section) {
-        return role(section, Encryption.WHERE_DEMANDED);
+        return role(section, Encryption.IF_REQUIRED);
     }
 
     private static ClusterSpec.Role role(Section section, Encryption encryption) {

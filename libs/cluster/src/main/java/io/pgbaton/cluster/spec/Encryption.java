@@ -15,7 +15,7 @@ public record Encryption(
         Mode mode, @Nullable Path rootCert, @Nullable Path cert, @Nullable Path key) {
 
     /** The default: connections are encrypted only if the server requires it. */
-    public static final Encryption WHERE_DEMANDED = new Encryption(Mode.ALLOW, null, null, null);
+    public static final Encryption IF_REQUIRED = new Encryption(Mode.ALLOW, null, null, null);
 
     /** libpq's {@code sslmode}. */
     public enum Mode {

@@ -13,7 +13,7 @@ final class SitesReader {
     private final boolean declared;
     private final String first;
     private final String second;
-    private final String here;
+    private final String localSite;
     private final Duration maxLag;
     private final Sites.AfterOutage afterOutage;
     private final Map<ClusterSpec.Node, String> nodes = new LinkedHashMap<>();
@@ -35,7 +35,7 @@ final class SitesReader {
         this.declared = declared;
         this.first = declared ? section.required("first", "", ValueSyntax.NAME) : "";
         this.second = declared ? section.required("second", "", ValueSyntax.NAME) : "";
-        this.here = section.optional(SiteText.HERE, first, this::name);
+        this.localSite = section.optional(SiteText.HERE, first, this::name);
         this.maxLag =
                 section.optional(
                         "maxLag",
@@ -116,11 +116,11 @@ final class SitesReader {
             List.of(first, second).forEach(site -> check(site, all.durability()));
         }
         List<ClusterSpec.Node> remote =
-                all.nodes().stream().filter(node -> !here.equals(nodes.get(node))).toList();
+                all.nodes().stream().filter(node -> !localSite.equals(nodes.get(node))).toList();
         return all.at(
-                new Sites(first, second, here, maxLag, afterOutage, remote),
+                new Sites(first, second, localSite, maxLag, afterOutage, remote),
                 all.nodes().stream().filter(node -> !remote.contains(node)).toList(),
-                all.pools().stream().filter(pool -> here.equals(pools.get(pool))).toList());
+                all.pools().stream().filter(pool -> localSite.equals(pools.get(pool))).toList());
     }
 
     private void check(String site, ClusterSpec.Durability durability) {

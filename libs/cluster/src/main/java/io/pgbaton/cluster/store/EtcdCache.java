@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdCache implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(EtcdCache.class);
-    private static final Duration RETRY = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     /** The interval between checks of whether etcd responds. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -211,7 +211,7 @@ public final class EtcdCache implements AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 advance.run();
-                await(read() ? every : RETRY);
+                await(read() ? every : RETRY_DELAY);
             }
         } catch (InterruptedException e) {
             LOG.debugf("etcd cache closed prefix=%s", prefix);

@@ -30,7 +30,7 @@ public final class LeaderElection implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(LeaderElection.class);
     private static final Duration SLOW_TIMER = Duration.ofSeconds(5);
-    private static final Duration RETRY = Duration.ofMillis(200);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
     /**
      * Receives the start and end of each term, one call at a time, on the election's virtual
@@ -150,10 +150,10 @@ public final class LeaderElection implements AutoCloseable {
                 LOG.debugf(
                         "cannot join leader election, etcd is unavailable key=%s reason=%s",
                         key.path(), e.getMessage());
-                sleep(RETRY);
+                sleep(RETRY_DELAY);
             } catch (RuntimeException e) {
                 LOG.errorf(e, "leader election failed key=%s", key.path());
-                sleep(RETRY);
+                sleep(RETRY_DELAY);
             }
         }
         closeQuietly(watch);

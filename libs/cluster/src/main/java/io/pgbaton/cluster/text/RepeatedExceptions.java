@@ -16,7 +16,7 @@ import java.util.logging.LogRecord;
 public class RepeatedExceptions implements Filter {
 
     /** The time after which an exception that still occurs is logged again. */
-    private static final Duration REMINDER = Duration.ofMinutes(10);
+    private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
 
     private final Map<String, Instant> loggedAt = new HashMap<>();
 
@@ -34,7 +34,9 @@ public class RepeatedExceptions implements Filter {
         synchronized (loggedAt) {
             loggedAt.values()
                     .removeIf(at ->
-                            Duration.between(at, record.getInstant()).abs().compareTo(REMINDER)
+                            Duration.between(at, record.getInstant())
+                                            .abs()
+                                            .compareTo(REPEAT_INTERVAL)
                                     >= 0);
             return loggedAt.putIfAbsent(key, record.getInstant()) == null;
         }

@@ -26,7 +26,7 @@ public final class EventFollower implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(EventFollower.class);
     private static final Duration POLL = Duration.ofMillis(100);
-    private static final Duration RETRY = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     private static final Duration RENEW_AFTER = Duration.ofSeconds(60);
 
     private final Supplier<Consumer<String, byte[]>> consumers;
@@ -105,7 +105,7 @@ public final class EventFollower implements AutoCloseable {
             } catch (RuntimeException e) {
                 LOG.error("Kafka consumer failed, restarting it", e);
             }
-            if (!Wait.sleep(RETRY)) {
+            if (!Wait.sleep(RETRY_DELAY)) {
                 return;
             }
         }
@@ -114,7 +114,7 @@ public final class EventFollower implements AutoCloseable {
     private static void close(Consumer<String, byte[]> consumer) {
         boolean interrupted = Thread.interrupted();
         try {
-            consumer.close(CloseOptions.timeout(RETRY));
+            consumer.close(CloseOptions.timeout(RETRY_DELAY));
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

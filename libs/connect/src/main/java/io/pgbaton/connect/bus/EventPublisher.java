@@ -44,8 +44,8 @@ public final class EventPublisher implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(EventPublisher.class);
     private static final int CAPACITY = 10_000;
     private static final int IN_FLIGHT = 500;
-    private static final Duration DEFERRAL = Duration.ofMillis(500);
-    private static final Duration IDLE = Duration.ofSeconds(1);
+    private static final Duration DEFERRAL_DELAY = Duration.ofMillis(500);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration BACKOFF = Duration.ofMillis(200);
     private static final Duration RENEW_AFTER = Duration.ofSeconds(60);
 
@@ -113,7 +113,7 @@ public final class EventPublisher implements AutoCloseable {
      * event with the same subject replaces it first.
      */
     public void publishBatched(Event event) {
-        outbox.addDeferred(Envelope.of(source, Instant.now(), event), DEFERRAL);
+        outbox.addDeferred(Envelope.of(source, Instant.now(), event), DEFERRAL_DELAY);
     }
 
     /** Signs every event that is sent from now on. */
@@ -177,7 +177,8 @@ public final class EventPublisher implements AutoCloseable {
      * a new event.
      */
     private void awaitTopics() throws InterruptedException {
-        Backoff retries = new Backoff(BACKOFF, configured ? TopicGate.RECHECK : RENEW_AFTER);
+        Backoff retries =
+                new Backoff(BACKOFF, configured ? TopicGate.RECHECK_INTERVAL : RENEW_AFTER);
         while (true) {
             long added = outbox.added();
             Optional<String> why = topics.check(failing);
@@ -195,7 +196,7 @@ public final class EventPublisher implements AutoCloseable {
     }
 
     private Producer<String, byte[]> open() throws InterruptedException {
-        Backoff retries = new Backoff(BACKOFF, TopicGate.RECHECK);
+        Backoff retries = new Backoff(BACKOFF, TopicGate.RECHECK_INTERVAL);
         while (true) {
             try {
                 Producer<String, byte[]> producer = producers.get();
@@ -220,7 +221,7 @@ public final class EventPublisher implements AutoCloseable {
             if (!inFlight.tryAcquire(100, TimeUnit.MILLISECONDS)) {
                 continue;
             }
-            Outbox.Entry entry = outbox.take(IDLE.toMillis());
+            Outbox.Entry entry = outbox.take(POLL_TIMEOUT.toMillis());
             if (entry == null) {
                 inFlight.release();
                 if (closed) {

@@ -21,7 +21,7 @@ final class TopicGate {
     private static final Logger LOG = Logger.getLogger(TopicGate.class);
 
     /** The interval between topic checks while Kafka rejects a topic or sending fails. */
-    static final Duration RECHECK = Duration.ofSeconds(10);
+    static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final Supplier<Topics.State> topics;
     private final Outbox outbox;
@@ -54,7 +54,7 @@ final class TopicGate {
     Optional<String> check(boolean failing) {
         if (refused != null
                 && ((refused.isEmpty() && !failing)
-                        || nanoTime.getAsLong() - checkedAt < RECHECK.toNanos())) {
+                        || nanoTime.getAsLong() - checkedAt < RECHECK_INTERVAL.toNanos())) {
             return Optional.empty();
         }
         Topics.State state = topics.get();

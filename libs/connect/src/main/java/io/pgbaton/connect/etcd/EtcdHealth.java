@@ -31,7 +31,7 @@ final class EtcdHealth implements AutoCloseable {
      * The time after startup during which a missing quorum is not logged, because a starting
      * process gets its first responses more slowly.
      */
-    private static final Duration START = Duration.ofSeconds(2);
+    private static final Duration STARTUP_GRACE = Duration.ofSeconds(2);
 
     /**
      * The number of probe rounds per round that includes all members. That is often enough that no
@@ -80,7 +80,7 @@ final class EtcdHealth implements AutoCloseable {
     }
 
     private void run() {
-        long patientUntil = System.nanoTime() + START.toNanos();
+        long patientUntil = System.nanoTime() + STARTUP_GRACE.toNanos();
         for (int attempt = 0; running; attempt++) {
             EtcdMember first = members.inOrder().getFirst();
             // The first rounds measure the latency, which a starting process overestimates.

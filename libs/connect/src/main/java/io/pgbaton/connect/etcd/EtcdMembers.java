@@ -32,7 +32,7 @@ final class EtcdMembers {
      * The divisor that turns the time for which a member has been failing into the delay before its
      * next retry.
      */
-    private static final int PAUSE_PART = 20;
+    private static final int BACKOFF_DIVISOR = 20;
 
     private static final int MAX_PAUSE = 10;
 
@@ -226,7 +226,7 @@ final class EtcdMembers {
      * primaries are still serving clients.
      */
     Duration retryDelay(Duration failingFor) {
-        Duration pause = failingFor.dividedBy(PAUSE_PART);
+        Duration pause = failingFor.dividedBy(BACKOFF_DIVISOR);
         Duration longest = timings.pause().multipliedBy(MAX_PAUSE);
         if (pause.compareTo(timings.pause()) < 0) {
             return timings.pause();

@@ -13,7 +13,7 @@ final class RetryGate {
      * The divisor that turns the time for which the member has been failing into the interval
      * between requests. A single caller pauses for longer, so an ordinary election ends no later.
      */
-    private static final int PART = 25;
+    private static final int BACKOFF_DIVISOR = 25;
 
     private static final long MAX_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -25,7 +25,7 @@ final class RetryGate {
 
     /** Returns whether a request may be sent, and if so counts it. */
     synchronized boolean tryPass(long now, Duration failingFor) {
-        if (now - passedAt < Math.min(failingFor.toNanos() / PART, MAX_DELAY_NANOS)) {
+        if (now - passedAt < Math.min(failingFor.toNanos() / BACKOFF_DIVISOR, MAX_DELAY_NANOS)) {
             return false;
         }
         passedAt = now;

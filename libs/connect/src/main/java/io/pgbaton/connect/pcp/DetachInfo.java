@@ -24,7 +24,7 @@ public record DetachInfo(
         boolean premature) {
 
     /** The longest time between a failed health check and the detach that it causes. */
-    private static final Duration CONSEQUENCE = Duration.ofSeconds(10);
+    private static final Duration MAX_DETACH_DELAY = Duration.ofSeconds(10);
 
     /**
      * Returns whether an operator detached the backend, using {@code pcp_detach_node}.
@@ -34,7 +34,7 @@ public record DetachInfo(
      */
     public boolean isManual(boolean streams) {
         boolean withThePrimary = !at.isAfter(routedSince.plusSeconds(1));
-        boolean byCheck = failedCheck != null && !failedCheck.isBefore(at.minus(CONSEQUENCE));
+        boolean byCheck = failedCheck != null && !failedCheck.isBefore(at.minus(MAX_DETACH_DELAY));
         return !withThePrimary && !byCheck && (streams || !premature);
     }
 }

@@ -43,10 +43,10 @@ public final class Pcp implements AutoCloseable {
      * The positions of the fields in a backend's health check statistics: status, role, last status
      * change and last failed check.
      */
-    private static final int STATUS = 4;
+    private static final int STATUS_FIELD = 4;
 
     private static final int ROLE = 5;
-    private static final int CHANGED = 6;
+    private static final int CHANGED_FIELD = 6;
 
     private static final int FAILED = 20;
 
@@ -135,8 +135,10 @@ public final class Pcp implements AutoCloseable {
         boolean sure = false;
         for (int backend : backends) {
             List<String> checks = checks(backend);
-            LocalDateTime changed = time(checks.get(CHANGED)).orElseThrow(this::garbled);
-            boolean used = checks.get(STATUS).equals("up") || checks.get(STATUS).equals("waiting");
+            LocalDateTime changed = time(checks.get(CHANGED_FIELD)).orElseThrow(this::garbled);
+            boolean used =
+                    checks.get(STATUS_FIELD).equals("up")
+                            || checks.get(STATUS_FIELD).equals("waiting");
             boolean primary = checks.get(ROLE).equals("primary");
             if (!used) {
                 gone.put(backend, checks);
@@ -147,7 +149,7 @@ public final class Pcp implements AutoCloseable {
         }
         Map<Integer, DetachInfo> departures = new HashMap<>();
         for (Map.Entry<Integer, List<String>> node : gone.entrySet()) {
-            LocalDateTime at = time(node.getValue().get(CHANGED)).orElseThrow(this::garbled);
+            LocalDateTime at = time(node.getValue().get(CHANGED_FIELD)).orElseThrow(this::garbled);
             LocalDateTime failed = time(node.getValue().get(FAILED)).orElse(null);
             departures.put(node.getKey(), new DetachInfo(at, failed, routedAt, premature));
         }

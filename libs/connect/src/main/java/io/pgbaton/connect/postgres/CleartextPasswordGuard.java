@@ -22,15 +22,15 @@ final class CleartextPasswordGuard extends ByteToMessageDecoder {
     private static final int MD5_PASSWORD = 5;
     private static final int SASL = 10;
 
-    private final AuthMethodHistory known;
+    private final AuthMethodHistory methodHistory;
     private final String server;
     private boolean begun;
 
     /**
      * @param server the role and the address, as the history records them
      */
-    CleartextPasswordGuard(AuthMethodHistory known, String server) {
-        this.known = known;
+    CleartextPasswordGuard(AuthMethodHistory methodHistory, String server) {
+        this.methodHistory = methodHistory;
         this.server = server;
     }
 
@@ -53,9 +53,9 @@ final class CleartextPasswordGuard extends ByteToMessageDecoder {
         begun = true;
         int request = type == 'R' && length >= 9 ? in.getInt(in.readerIndex() + 5) : -1;
         if (request == MD5_PASSWORD || request == SASL) {
-            known.recordChallengeResponse(server);
+            methodHistory.recordChallengeResponse(server);
         }
-        if (request == CLEARTEXT_PASSWORD && !known.allowsCleartextPassword(server)) {
+        if (request == CLEARTEXT_PASSWORD && !methodHistory.allowsCleartextPassword(server)) {
             in.skipBytes(in.readableBytes());
             context.fireExceptionCaught(
                     new PgException(

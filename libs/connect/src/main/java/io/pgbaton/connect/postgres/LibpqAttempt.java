@@ -45,20 +45,20 @@ final class LibpqAttempt {
     private final NodeAddress address;
     private final Login login;
     private final ClientOptions options;
-    private final @Nullable AuthMethodHistory known;
+    private final @Nullable AuthMethodHistory methodHistory;
     private boolean triedTls;
 
     /**
      * Prepares a connection attempt.
      *
-     * @param known the authentication methods that servers have used before, or null if this server
-     *     may always ask for the password in clear text
+     * @param methodHistory the authentication methods that servers have used before, or null if
+     *     this server may always ask for the password in clear text
      */
-    LibpqAttempt(NodeAddress address, Login login, @Nullable AuthMethodHistory known) {
+    LibpqAttempt(NodeAddress address, Login login, @Nullable AuthMethodHistory methodHistory) {
         this.address = address;
         this.login = login;
         this.options = Objects.requireNonNull(login.options());
-        this.known = known;
+        this.methodHistory = methodHistory;
     }
 
     /** Returns whether the attempt got as far as a TLS handshake. */
@@ -167,7 +167,7 @@ final class LibpqAttempt {
                                 .getNotAfter()
                                 .toInstant();
         LibpqAuthentication authentication =
-                new LibpqAuthentication(address, login, stream, tls, known);
+                new LibpqAuthentication(address, login, stream, tls, methodHistory);
         stream.sendStartup(parameters());
         int pid = 0;
         while (true) {

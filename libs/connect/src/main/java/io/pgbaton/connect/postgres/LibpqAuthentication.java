@@ -47,7 +47,7 @@ final class LibpqAuthentication {
     private final ClientOptions options;
     private final MessageStream stream;
     private final @Nullable SSLSession tls;
-    private final @Nullable AuthMethodHistory known;
+    private final @Nullable AuthMethodHistory methodHistory;
 
     private boolean answered;
 
@@ -63,21 +63,21 @@ final class LibpqAuthentication {
      * Prepares the authentication of one login.
      *
      * @param tls the TLS session, or null on an unencrypted connection
-     * @param known the authentication methods that servers have used before, or null if this server
-     *     is verified or local and may always ask for the password in clear text
+     * @param methodHistory the authentication methods that servers have used before, or null if
+     *     this server is verified or local and may always ask for the password in clear text
      */
     LibpqAuthentication(
             NodeAddress address,
             Login login,
             MessageStream stream,
             @Nullable SSLSession tls,
-            @Nullable AuthMethodHistory known) {
+            @Nullable AuthMethodHistory methodHistory) {
         this.address = address;
         this.login = login;
         this.options = Objects.requireNonNull(login.options());
         this.stream = stream;
         this.tls = tls;
-        this.known = known;
+        this.methodHistory = methodHistory;
     }
 
     /** Returns whether the server has accepted the login, using a method that the options allow. */
@@ -123,7 +123,7 @@ final class LibpqAuthentication {
     private void sendInClear() throws IOException, NodeException {
         requireAllowedMethod("password", false);
         String password = password();
-        if (known != null && !known.allowsCleartextPassword(server())) {
+        if (methodHistory != null && !methodHistory.allowsCleartextPassword(server())) {
             throw refusal(
                     "the server asks for the password in clear text, which it did not before, and"
                             + " its identity is not verified; use sslmode=verify-full");
@@ -222,8 +222,8 @@ final class LibpqAuthentication {
     }
 
     private void noteProof() {
-        if (known != null) {
-            known.recordChallengeResponse(server());
+        if (methodHistory != null) {
+            methodHistory.recordChallengeResponse(server());
         }
     }
 

@@ -24,9 +24,9 @@ final class LoginSlots {
     private static final Duration MAX_LIFE = Duration.ofSeconds(60);
 
     /** How long a slot and its login are kept without a caller. */
-    private static final Duration UNUSED = Duration.ofSeconds(25);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(25);
 
-    private static final Duration SWEEP = Duration.ofSeconds(5);
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(5);
 
     private final Vertx vertx;
     private final LongSupplier nanoTime;
@@ -137,21 +137,22 @@ final class LoginSlots {
             slots.remove(slot.key);
         } else if (!sweeping) {
             sweeping = true;
-            vertx.setTimer(SWEEP.toMillis(), _ -> sweep());
+            vertx.setTimer(SWEEP_INTERVAL.toMillis(), _ -> sweep());
         }
     }
 
     /** Forgets the slots that no caller has used for a while, and closes their logins. */
     private synchronized void sweep() {
         for (Slot slot : List.copyOf(slots.values())) {
-            if (slot.callers == 0 && nanoTime.getAsLong() - slot.lastUsed > UNUSED.toNanos()) {
+            if (slot.callers == 0
+                    && nanoTime.getAsLong() - slot.lastUsed > IDLE_TIMEOUT.toNanos()) {
                 slots.remove(slot.key);
                 slot.discard();
             }
         }
         sweeping = !slots.isEmpty();
         if (sweeping) {
-            vertx.setTimer(SWEEP.toMillis(), _ -> sweep());
+            vertx.setTimer(SWEEP_INTERVAL.toMillis(), _ -> sweep());
         }
     }
 }

@@ -46,7 +46,7 @@ import java.util.function.LongSupplier;
 public final class PgDialer implements NodeDialer {
 
     /** The TCP connect timeout of a ping, which ends an attempt that its caller has abandoned. */
-    private static final Duration PING_ENDS = Duration.ofSeconds(3);
+    private static final Duration PING_CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     /** The longest TCP connect timeout. Later retransmissions would be too far apart. */
     private static final long MAX_CONNECT_MILLIS = 10_000;
@@ -83,7 +83,7 @@ public final class PgDialer implements NodeDialer {
                 vertx.createNetClient(
                         new NetClientOptions()
                                 .setTcpNoDelay(true)
-                                .setConnectTimeout((int) PING_ENDS.toMillis()));
+                                .setConnectTimeout((int) PING_CONNECT_TIMEOUT.toMillis()));
     }
 
     /**

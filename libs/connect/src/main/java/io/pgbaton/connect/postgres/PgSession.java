@@ -45,7 +45,7 @@ final class PgSession implements Session {
     private final NodeAddress address;
     private final PgConnection connection;
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
-    private final ReentrantLock oneAtATime = new ReentrantLock();
+    private final ReentrantLock statementLock = new ReentrantLock();
     private final AnswerLimit limit = new AnswerLimit();
 
     /** The {@link System#nanoTime} before which no statement times out. */
@@ -71,7 +71,7 @@ final class PgSession implements Session {
 
     @Override
     public List<Rows> query(List<String> statements, Duration timeout) throws NodeException {
-        oneAtATime.lock();
+        statementLock.lock();
         try {
             if (closed.isDone()) {
                 throw new NodeException(
@@ -88,7 +88,7 @@ final class PgSession implements Session {
             }
             return answers;
         } finally {
-            oneAtATime.unlock();
+            statementLock.unlock();
         }
     }
 

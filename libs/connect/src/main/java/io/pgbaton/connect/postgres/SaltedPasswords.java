@@ -42,7 +42,7 @@ public final class SaltedPasswords extends Provider {
     /** The cache of this process. Like a security provider, it has no owner. */
     static final Derivation CACHE = new Derivation();
 
-    private SaltedPasswords(SecretKeyFactory real) {
+    private SaltedPasswords(SecretKeyFactory delegate) {
         super(NAME, "1", "caches the derived keys of SCRAM logins");
         putService(
                 new Service(
@@ -54,7 +54,7 @@ public final class SaltedPasswords extends Provider {
                         null) {
                     @Override
                     public Object newInstance(Object parameter) {
-                        return new CachingFactory(real);
+                        return new CachingFactory(delegate);
                     }
                 });
     }
@@ -80,7 +80,7 @@ public final class SaltedPasswords extends Provider {
     static final class Derivation {
         private static final int CAPACITY = 256;
 
-        private final Map<ByteBuffer, SecretKey> known =
+        private final Map<ByteBuffer, SecretKey> cache =
                 new LinkedHashMap<>(16, 0.75f, true) {
                     private static final long serialVersionUID = 1L;
 
@@ -92,19 +92,20 @@ public final class SaltedPasswords extends Provider {
         private long derived;
 
         /** Returns the cached key, or else the one that the factory derives. */
-        SecretKey of(SecretKeyFactory real, PBEKeySpec spec) throws InvalidKeySpecException {
-            ByteBuffer name = cacheKey(real.getAlgorithm(), spec);
-            synchronized (known) {
-                SecretKey found = known.get(name);
+        SecretKey of(SecretKeyFactory delegate, PBEKeySpec spec) throws InvalidKeySpecException {
+            ByteBuffer name = cacheKey(delegate.getAlgorithm(), spec);
+            synchronized (cache) {
+                SecretKey found = cache.get(name);
                 if (found != null) {
                     return found;
                 }
             }
             // Derive outside the lock; two concurrent callers just compute the same key.
             SecretKey fresh =
-                    new SecretKeySpec(real.generateSecret(spec).getEncoded(), real.getAlgorithm());
-            synchronized (known) {
-                known.put(name, fresh);
+                    new SecretKeySpec(
+                            delegate.generateSecret(spec).getEncoded(), delegate.getAlgorithm());
+            synchronized (cache) {
+                cache.put(name, fresh);
                 derived++;
             }
             return fresh;
@@ -112,7 +113,7 @@ public final class SaltedPasswords extends Provider {
 
         /** Returns the number of keys that had to be derived because they were not cached. */
         long derivationCount() {
-            synchronized (known) {
+            synchronized (cache) {
                 return derived;
             }
         }
@@ -147,16 +148,16 @@ public final class SaltedPasswords extends Provider {
 
     /** The {@code SecretKeyFactory} implementation that serves keys from the cache. */
     private static final class CachingFactory extends SecretKeyFactorySpi {
-        private final SecretKeyFactory real;
+        private final SecretKeyFactory delegate;
 
-        CachingFactory(SecretKeyFactory real) {
-            this.real = real;
+        CachingFactory(SecretKeyFactory delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         protected SecretKey engineGenerateSecret(KeySpec spec) throws InvalidKeySpecException {
             if (spec instanceof PBEKeySpec pbe) {
-                return CACHE.of(real, pbe);
+                return CACHE.of(delegate, pbe);
             }
             throw new InvalidKeySpecException("only PBEKeySpec is supported");
         }
@@ -164,12 +165,12 @@ public final class SaltedPasswords extends Provider {
         @Override
         protected KeySpec engineGetKeySpec(SecretKey key, Class<?> keySpec)
                 throws InvalidKeySpecException {
-            return real.getKeySpec(key, keySpec);
+            return delegate.getKeySpec(key, keySpec);
         }
 
         @Override
         protected SecretKey engineTranslateKey(SecretKey key) throws InvalidKeyException {
-            return real.translateKey(key);
+            return delegate.translateKey(key);
         }
     }
 }

@@ -181,7 +181,7 @@ class EventPublisherTest {
 
         // When
         topics = ALL_EXIST;
-        nanos.addAndGet(TopicGate.RECHECK.toNanos());
+        nanos.addAndGet(TopicGate.RECHECK_INTERVAL.toNanos());
 
         // Then
         await().until(() -> completeNext());

@@ -40,7 +40,7 @@ class ConnectionOptionsTest {
                                 Path.of("/tls/ca.crt"),
                                 Path.of("/tls/c.crt"),
                                 Path.of("/tls/c.key")));
-        assertThat(spec.credentials().monitor().encryption()).isEqualTo(Encryption.WHERE_DEMANDED);
+        assertThat(spec.credentials().monitor().encryption()).isEqualTo(Encryption.IF_REQUIRED);
     }
 
     @Test

@@ -25,15 +25,15 @@ final class EtcdLossPlanner {
 
     private final ClusterSpec spec;
     private final Map<String, NodeRecords> records;
-    private final SortedMap<String, String> against;
+    private final SortedMap<String, String> objections;
     private final Marker newest;
 
     private EtcdLossPlanner(
             ClusterSpec spec, Map<String, NodeRecords> records, Map<String, String> unreachable) {
         this.spec = spec;
         this.records = records;
-        this.against = new TreeMap<>();
-        unreachable.forEach((node, why) -> against.put(node, why + missingNodeAdvice()));
+        this.objections = new TreeMap<>();
+        unreachable.forEach((node, why) -> objections.put(node, why + missingNodeAdvice()));
         this.newest =
                 records.values().stream()
                         .map(NodeRecords::newest)
@@ -62,16 +62,16 @@ final class EtcdLossPlanner {
         records.forEach((node, r) -> {
             if (!old.contains(node)) {
                 facts.put(node, r.facts());
-                disagreement(r).ifPresent(o -> against.put(node, o));
+                disagreement(r).ifPresent(o -> objections.put(node, o));
             }
         });
         records.values().stream()
                 .filter(r -> !r.facts().inRecovery() && !old.contains(r.facts().node()))
                 .forEach(r ->
-                        successorObjection(r).ifPresent(o -> against.put(r.facts().node(), o)));
+                        successorObjection(r).ifPresent(o -> objections.put(r.facts().node(), o)));
         ClusterSpec others =
                 spec.withNodes(spec.nodes().stream().filter(n -> !old.contains(n.name())).toList());
-        return AdoptionPlanner.plan(others, facts, against, spec.epochAfter(highest(known)));
+        return AdoptionPlanner.plan(others, facts, objections, spec.epochAfter(highest(known)));
     }
 
     /**

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class AlertBoard implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(AlertBoard.class);
-    private static final Duration RETRY = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     private final Store store;
     private final String cluster;
@@ -140,14 +140,14 @@ public final class AlertBoard implements AutoCloseable {
         for (var next = next(); next != null; next = next()) {
             try {
                 if (!writeDesiredState(next.getKey(), next.getValue())) {
-                    Wait.sleep(RETRY);
+                    Wait.sleep(RETRY_DELAY);
                 }
             } catch (StoreUnavailable e) {
                 LOG.debugf(
                         "cannot store alerts, etcd is unavailable; retrying cluster=%s cause=%s",
                         cluster, e.getMessage());
                 forget();
-                Wait.sleep(RETRY);
+                Wait.sleep(RETRY_DELAY);
             } catch (RuntimeException e) {
                 LOG.errorf(e, "failed to store alert in etcd key=%s", next.getKey().path());
                 done(next.getKey(), next.getValue());

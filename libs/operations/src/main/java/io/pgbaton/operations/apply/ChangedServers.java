@@ -15,22 +15,23 @@ import java.util.function.LongConsumer;
 public final class ChangedServers {
 
     private final ClusterSnapshot snapshot;
-    private final KnownServers known;
+    private final KnownServers knownServers;
     private final Trust trust;
     private final List<ClusterSpec.Node> nodes;
     private final AccessCheck access;
 
-    ChangedServers(ClusterSnapshot snapshot, ClusterSpec before, KnownServers known, Trust trust) {
+    ChangedServers(
+            ClusterSnapshot snapshot, ClusterSpec before, KnownServers knownServers, Trust trust) {
         this.snapshot = snapshot;
-        this.known = known;
+        this.knownServers = knownServers;
         this.trust = trust;
-        this.nodes = ServerCheck.nodesToCheck(before, known, trust);
-        String primary = known.topology().primary();
+        this.nodes = ServerCheck.nodesToCheck(before, knownServers, trust);
+        String primary = knownServers.topology().primary();
         this.access =
                 new AccessCheck(
                         before,
-                        known.declared(),
-                        known.effective().nodes().stream()
+                        knownServers.declared(),
+                        knownServers.effective().nodes().stream()
                                 .sorted(Comparator.comparing(node -> !node.name().equals(primary)))
                                 .map(ClusterSpec.Node::address)
                                 .toList());
@@ -47,6 +48,6 @@ public final class ChangedServers {
      */
     public ServerReport check(NodeDialer dialer, LongConsumer sleep) {
         return access.run(
-                dialer, new ServerCheck(dialer, sleep, snapshot, known, trust).run(nodes));
+                dialer, new ServerCheck(dialer, sleep, snapshot, knownServers, trust).run(nodes));
     }
 }

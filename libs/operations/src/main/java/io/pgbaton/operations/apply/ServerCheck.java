@@ -31,7 +31,7 @@ final class ServerCheck {
     private final NodeDialer dialer;
     private final LongConsumer sleep;
     private final ClusterSnapshot snapshot;
-    private final KnownServers known;
+    private final KnownServers knownServers;
     private final Trust trust;
 
     private final List<String> objections = new ArrayList<>();
@@ -42,49 +42,50 @@ final class ServerCheck {
     /**
      * Creates a check for one cluster file.
      *
-     * @param known the identified servers, with the new file as the declared one
+     * @param knownServers the identified servers, with the new file as the declared one
      */
     ServerCheck(
             NodeDialer dialer,
             LongConsumer sleep,
             ClusterSnapshot snapshot,
-            KnownServers known,
+            KnownServers knownServers,
             Trust trust) {
         this.dialer = dialer;
         this.sleep = sleep;
         this.snapshot = snapshot;
-        this.known = known;
+        this.knownServers = knownServers;
         this.trust = trust;
     }
 
     /** Returns the nodes that are new, trusted, or at an address that is not in use for them. */
     static List<ClusterSpec.Node> nodesToCheck(
-            ClusterSpec before, KnownServers known, Trust trust) {
-        return known.declared().allNodes().stream()
+            ClusterSpec before, KnownServers knownServers, Trust trust) {
+        return knownServers.declared().allNodes().stream()
                 .filter(node ->
                         trust.nodes().contains(node.name())
                                 || before.node(node.name())
                                         .map(old ->
                                                 !old.address().equals(node.address())
-                                                        && !isInUse(known, node))
+                                                        && !isInUse(knownServers, node))
                                         .orElse(true))
                 .toList();
     }
 
-    private static boolean isInUse(KnownServers known, ClusterSpec.Node node) {
-        return known.identities().nodes().containsKey(node.name())
-                && known.effective(node).equals(node);
+    private static boolean isInUse(KnownServers knownServers, ClusterSpec.Node node) {
+        return knownServers.identities().nodes().containsKey(node.name())
+                && knownServers.effective(node).equals(node);
     }
 
     ServerReport run(List<ClusterSpec.Node> nodes) {
-        ClusterSpec.Credentials credentials = known.declared().credentials();
+        ClusterSpec.Credentials credentials = knownServers.declared().credentials();
         Optional<ClusterSpec.Role> role =
                 Stream.of(credentials.control(), credentials.monitor())
                         .filter(ServerCheck::hasPassword)
                         .findFirst();
         for (ClusterSpec.Node node : nodes) {
             if (role.isPresent()) {
-                identify(new Identification(dialer, role.get(), TIMEOUT, sleep, known), node);
+                identify(
+                        new Identification(dialer, role.get(), TIMEOUT, sleep, knownServers), node);
             } else {
                 ping(node);
             }
@@ -141,13 +142,13 @@ final class ServerCheck {
     private void unreachable(
             Identification identification, ClusterSpec.Node node, NodeException cause) {
         String name = node.name();
-        ClusterSpec.Node used = known.effective(node);
+        ClusterSpec.Node used = knownServers.effective(node);
         if (!used.equals(node) && identification.reaches(name)) {
             objections.add(
                     "cannot connect to %s; %s is still running at %s. Correct the address, or move the node first"
                             .formatted(cause.getMessage(), name, used.endpoint()));
         } else if (cause.kind() == NodeException.Kind.REFUSED
-                || known.declared().nodes().stream()
+                || knownServers.declared().nodes().stream()
                         .anyMatch(other -> identification.reaches(other.name()))) {
             handleUnreachable(node, cause);
         } else {
@@ -160,7 +161,8 @@ final class ServerCheck {
             dialer.ping(
                     node.address(),
                     Login.readOnly(
-                            known.declared().credentials().control(), ControlSession.DATABASE),
+                            knownServers.declared().credentials().control(),
+                            ControlSession.DATABASE),
                     TIMEOUT);
         } catch (NodeException e) {
             if (e.kind() == NodeException.Kind.REFUSED) {
@@ -216,6 +218,6 @@ final class ServerCheck {
     }
 
     private boolean isNew(ClusterSpec.Node node) {
-        return !known.identities().nodes().containsKey(node.name());
+        return !knownServers.identities().nodes().containsKey(node.name());
     }
 }

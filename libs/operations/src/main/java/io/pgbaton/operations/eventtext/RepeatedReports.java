@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public final class RepeatedReports {
 
-    private static final Duration CLOSE = Duration.ofSeconds(10);
+    private static final Duration DUPLICATE_WINDOW = Duration.ofSeconds(10);
 
     /** The last event of each pool that was not a repetition. */
     private final Map<List<String>, Envelope> last = new HashMap<>();
@@ -35,7 +35,10 @@ public final class RepeatedReports {
         if (before != null
                 && !before.source().equals(envelope.source())
                 && EventSummary.of(before.data()).equals(EventSummary.of(event))
-                && Duration.between(before.time(), envelope.time()).abs().compareTo(CLOSE) < 0) {
+                && Duration.between(before.time(), envelope.time())
+                                .abs()
+                                .compareTo(DUPLICATE_WINDOW)
+                        < 0) {
             return false;
         }
         last.put(pool, envelope);

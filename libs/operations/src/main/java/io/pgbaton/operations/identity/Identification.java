@@ -28,7 +28,7 @@ public final class Identification {
 
     private final Server.Connector connector;
     private final StreamProof stream;
-    private final KnownServers known;
+    private final KnownServers knownServers;
 
     /**
      * Creates an identification that logs in as the given role.
@@ -42,14 +42,14 @@ public final class Identification {
             ClusterSpec.Role role,
             Duration timeout,
             LongConsumer sleep,
-            KnownServers known) {
-        this(SqlServer.connector(dialer, role, timeout), sleep, known);
+            KnownServers knownServers) {
+        this(SqlServer.connector(dialer, role, timeout), sleep, knownServers);
     }
 
-    Identification(Server.Connector connector, LongConsumer sleep, KnownServers known) {
+    Identification(Server.Connector connector, LongConsumer sleep, KnownServers knownServers) {
         this.connector = connector;
         this.stream = new StreamProof(sleep);
-        this.known = known;
+        this.knownServers = knownServers;
     }
 
     /**
@@ -60,7 +60,7 @@ public final class Identification {
      */
     public IdentityResult identify(
             String name, Supplier<@Nullable StartToken> token, boolean recovering) {
-        ClusterSpec.Node node = known.declared().nodeOrThrow(name);
+        ClusterSpec.Node node = knownServers.declared().nodeOrThrow(name);
         try (Server candidate = connector.open(node.address())) {
             IdentityResult byAddress = identifyByAddress(node, candidate.facts());
             return byAddress != null ? byAddress : byProof(name, candidate, token, recovering);
@@ -82,16 +82,16 @@ public final class Identification {
      */
     private @Nullable IdentityResult identifyByAddress(ClusterSpec.Node node, ServerFacts facts) {
         String name = node.name();
-        if (known.isRecorded(name, facts)) {
+        if (knownServers.isRecorded(name, facts)) {
             return new Identified(facts, Proof.SAME_SERVER);
         }
-        Optional<String> contradiction = known.contradiction(name, facts);
+        Optional<String> contradiction = knownServers.contradiction(name, facts);
         if (contradiction.isPresent()) {
             return new Rejected(facts, contradiction.get(), false);
         }
-        ClusterSpec.Node before = known.effective(node);
+        ClusterSpec.Node before = knownServers.effective(node);
         if (before.equals(node)) {
-            return known.rejectionReason(name, facts).isEmpty()
+            return knownServers.rejectionReason(name, facts).isEmpty()
                     ? new Identified(facts, Proof.SAME_ADDRESS)
                     : null;
         }
@@ -114,21 +114,21 @@ public final class Identification {
             throws NodeException {
         ServerFacts facts = candidate.facts();
         Witness witness =
-                node.equals(known.topology().primary())
+                node.equals(knownServers.topology().primary())
                         ? evidenceFromStandbys(candidate)
                         : evidenceFromPrimary(node, candidate);
         if (witness.objection() != null) {
             return new Rejected(facts, witness.objection(), false);
         }
-        Optional<String> unarmed = known.asynchronousPrimaryObjection(node, facts);
+        Optional<String> unarmed = knownServers.asynchronousPrimaryObjection(node, facts);
         if (unarmed.isEmpty() && hasUnusedToken(node, facts, token.get())) {
             return new Identified(facts, Proof.START_TOKEN);
         }
         if (witness.replicates() && !recovering) {
             return new Identified(facts, Proof.REPLICATION);
         }
-        boolean isNew = !known.identities().nodes().containsKey(node);
-        if (isNew && known.declared().isRemote(node) && facts.standby()) {
+        boolean isNew = !knownServers.identities().nodes().containsKey(node);
+        if (isNew && knownServers.declared().isRemote(node) && facts.standby()) {
             // Its start token is in the other site's etcd, and it cannot stream without a slot.
             return new Identified(facts, Proof.FAR_STANDBY);
         }
@@ -147,7 +147,7 @@ public final class Identification {
         if (!facts.standby()) {
             return "it is a primary that no identified standby streams from";
         }
-        return node.equals(known.topology().primary())
+        return node.equals(knownServers.topology().primary())
                 ? "it is in recovery although " + node + " is the primary"
                 : "it is a standby that does not stream from the identified primary, or has not caught up with it";
     }
@@ -157,7 +157,7 @@ public final class Identification {
      * another one. A token counts only once, because every copy made after a start contains it.
      */
     private boolean hasUnusedToken(String node, ServerFacts facts, @Nullable StartToken latest) {
-        ServerInstance recorded = known.server(node);
+        ServerInstance recorded = knownServers.server(node);
         return latest != null
                 && latest.token().equals(facts.instance().startToken())
                 && (recorded == null || !recorded.startToken().equals(latest.token()));
@@ -177,7 +177,7 @@ public final class Identification {
     /** Queries the identified primary for evidence about a server that is declared as a standby. */
     private Witness evidenceFromPrimary(String node, Server candidate) throws NodeException {
         Replication own = candidate.replication();
-        try (Server primary = connectToIdentified(known.topology().primary())) {
+        try (Server primary = connectToIdentified(knownServers.topology().primary())) {
             if (primary == null || primary.facts().standby()) {
                 return Witness.NONE;
             }
@@ -192,8 +192,11 @@ public final class Identification {
             // I12: a server that replaces a node must also refuse the deciders of earlier
             // epochs.
             boolean promised =
-                    !known.identities().nodes().containsKey(node)
-                            || candidate.facts().promised().compareTo(known.topology().epoch())
+                    !knownServers.identities().nodes().containsKey(node)
+                            || candidate
+                                            .facts()
+                                            .promised()
+                                            .compareTo(knownServers.topology().epoch())
                                     >= 0;
             return new Witness(null, promised && stream.verify(candidate, primary));
         }
@@ -208,8 +211,8 @@ public final class Identification {
             return Witness.NONE;
         }
         boolean replicates = false;
-        for (ClusterSpec.Node node : known.declared().nodes()) {
-            if (node.name().equals(known.topology().primary())) {
+        for (ClusterSpec.Node node : knownServers.declared().nodes()) {
+            if (node.name().equals(knownServers.topology().primary())) {
                 continue;
             }
             try (Server standby = connectToIdentified(node.name())) {
@@ -247,18 +250,18 @@ public final class Identification {
     }
 
     private String slot(String node) {
-        return SlotNames.of(known.topology().epoch(), node);
+        return SlotNames.of(knownServers.topology().epoch(), node);
     }
 
     /** Opens a session to a node's identified server; returns null if that is not possible. */
     private @Nullable Server connectToIdentified(String node) {
-        Optional<ClusterSpec.Node> declared = known.declared().node(node);
+        Optional<ClusterSpec.Node> declared = knownServers.declared().node(node);
         if (declared.isEmpty()) {
             return null;
         }
         try {
-            Server server = connector.open(known.effective(declared.get()).address());
-            if (known.rejectionReason(node, server.facts()).isEmpty()) {
+            Server server = connector.open(knownServers.effective(declared.get()).address());
+            if (knownServers.rejectionReason(node, server.facts()).isEmpty()) {
                 return server;
             }
             server.close();

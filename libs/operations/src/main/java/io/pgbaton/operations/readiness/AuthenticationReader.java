@@ -58,7 +58,7 @@ final class AuthenticationReader {
      * Lists the invalid lines of pg_hba.conf. Skips lines that have both an error and a type, such
      * as hostssl without TLS, because they match nothing and are harmless.
      */
-    private static final String FLAWS =
+    private static final String ERRORS_QUERY =
             """
             select coalesce(to_jsonb(r) ->> 'file_name', 'pg_hba.conf') || ' line ' || line_number || ': ' || error as flaw
               from pg_hba_file_rules r where error is not null and type is null order by line_number\
@@ -111,7 +111,9 @@ final class AuthenticationReader {
      * role must be allowed to read the file.
      */
     static List<String> hbaErrors(Session session, Duration timeout) throws NodeException {
-        return Row.of(session.query(FLAWS, timeout)).stream().map(row -> row.text("flaw")).toList();
+        return Row.of(session.query(ERRORS_QUERY, timeout)).stream()
+                .map(row -> row.text("flaw"))
+                .toList();
     }
 
     /** Parses an IP address as PostgreSQL prints it, dropping the zone of a link-local address. */

@@ -26,7 +26,7 @@ final class LoginFitness {
     /**
      * How long before a password expires to warn, leaving enough time to find out where it is used.
      */
-    private static final Duration RENEWAL = Duration.ofDays(14);
+    private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(14);
 
     private LoginFitness() {}
 
@@ -62,7 +62,7 @@ final class LoginFitness {
                                 "the password of the replication %1$s expired on %2$s, so no standby can log in with it: alter %1$s valid until 'infinity'"
                                         .formatted(
                                                 who, LocalDate.ofInstant(until, ZoneOffset.UTC))));
-            } else if (until != null && until.isBefore(now.plus(RENEWAL))) {
+            } else if (until != null && until.isBefore(now.plus(EXPIRY_WARNING_PERIOD))) {
                 found.add(
                         ReadinessFinding.weak(
                                 node,

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** The primary and one of its standbys, and the differences found between them. Not thread-safe. */
 final class NodePair {
 
-    private static final int LISTED = 5;
+    private static final int MAX_LISTED = 5;
 
     final NodeProfile primary;
     final NodeProfile standby;
@@ -76,8 +76,8 @@ final class NodePair {
 
     /** Lists the first few names, followed by the number of the remaining ones. */
     static String abbreviateList(Collection<String> names) {
-        int more = names.size() - LISTED;
-        return names.stream().limit(LISTED).collect(Collectors.joining(", "))
+        int more = names.size() - MAX_LISTED;
+        return names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 }

@@ -45,7 +45,7 @@ public record Readiness(
     /**
      * How long before a certificate expires to warn, leaving enough time to have a new one signed.
      */
-    private static final Duration RENEWAL = Duration.ofDays(14);
+    private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(14);
 
     public Readiness {
         defects =
@@ -144,7 +144,7 @@ public record Readiness(
                             fitness.settings()));
             found.addAll(fitness.headroom().defects(node.name()));
             Instant end = fitness.certifiedUntil();
-            if (end != null && end.isBefore(now.plus(RENEWAL))) {
+            if (end != null && end.isBefore(now.plus(EXPIRY_WARNING_PERIOD))) {
                 found.add(
                         ReadinessFinding.weak(
                                 node.name(),

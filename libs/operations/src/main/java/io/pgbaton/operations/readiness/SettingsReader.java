@@ -73,7 +73,7 @@ public final class SettingsReader {
      * Selects the errors in the files. Skips the error without a file location that PostgreSQL
      * reports for a removed setting that needs a restart.
      */
-    private static final String FLAWS =
+    private static final String ERRORS_QUERY =
             """
             select concat_ws(': ', nullif(place, ''), name, error) as flaw,
                    exists (select from files where applied) as reloads
@@ -116,7 +116,7 @@ public final class SettingsReader {
                             rows.text(row, "source"),
                             rows.isTrue(row, "waits")));
         }
-        Rows wrong = session.query(from + FLAWS, timeout);
+        Rows wrong = session.query(from + ERRORS_QUERY, timeout);
         List<String> flaws = new ArrayList<>();
         for (int row = 0; row < wrong.size(); row++) {
             flaws.add(wrong.text(row, "flaw"));

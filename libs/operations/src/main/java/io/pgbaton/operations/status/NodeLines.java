@@ -30,7 +30,7 @@ public final class NodeLines {
     private final Map<String, NodeObservations> observations = new LinkedHashMap<>();
     private final @Nullable String primary;
     private final @Nullable NodeState primaryState;
-    private final boolean ofRecord;
+    private final boolean primaryIsRecorded;
 
     /** The candidate of the open journal, or null if there is none. */
     private final Journal.@Nullable Candidate candidate;
@@ -85,7 +85,7 @@ public final class NodeLines {
         }
         byNode.forEach(
                 (node, all) -> observations.put(node, new NodeObservations(all, vantages, now)));
-        this.ofRecord = primary != null;
+        this.primaryIsRecorded = primary != null;
         this.primary = primary == null ? writable() : primary;
         this.primaryState =
                 this.primary == null
@@ -168,7 +168,7 @@ public final class NodeLines {
                     ? NodeRole.PRIMARY_IN_RECOVERY
                     : NodeRole.PRIMARY;
         }
-        if (state == null && !ofRecord) {
+        if (state == null && !primaryIsRecorded) {
             return NodeRole.UNKNOWN;
         }
         return state != null && !state.inRecovery() ? NodeRole.OLD_PRIMARY : NodeRole.STANDBY;

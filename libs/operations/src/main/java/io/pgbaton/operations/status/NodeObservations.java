@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeObservations {
 
     /** The age at which an observation is ignored as outdated. */
-    private static final Duration STALE = Duration.ofSeconds(10);
+    private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     /** A start or stop that takes this long is shown with its duration. */
     private static final Duration SLOW_THRESHOLD = Duration.ofSeconds(5);
@@ -50,7 +50,7 @@ final class NodeObservations {
     NodeObservations(Collection<NodeObserved> seen, int vantages, Instant now) {
         Map<String, NodeObserved> newest =
                 seen.stream()
-                        .filter(o -> Duration.between(o.at(), now).compareTo(STALE) < 0)
+                        .filter(o -> Duration.between(o.at(), now).compareTo(MAX_AGE) < 0)
                         .collect(
                                 Collectors.toMap(
                                         NodeObserved::vantage,

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PoolLines {
 
-    private static final Duration STALE = Duration.ofSeconds(10);
+    private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     private PoolLines() {}
 
@@ -48,7 +48,7 @@ final class PoolLines {
             List<PoolObserved> fresh =
                     seen.stream()
                             .filter(o -> o.pool().equals(name))
-                            .filter(o -> Duration.between(o.at(), now).compareTo(STALE) < 0)
+                            .filter(o -> Duration.between(o.at(), now).compareTo(MAX_AGE) < 0)
                             .collect(
                                     Collectors.toMap(
                                             PoolObserved::vantage,

@@ -21,7 +21,7 @@ final class PgUpgradeFailure {
     private static final Pattern LOG = Pattern.compile("\"?([^\\s\"]+\\.log)\"?");
     private static final Pattern ERROR = Pattern.compile("pg_\\w+: error: ");
     private static final int MAX_LENGTH = 600;
-    private static final int LAST = 3;
+    private static final int TAIL_LINES = 3;
 
     private PgUpgradeFailure() {}
 
@@ -78,7 +78,7 @@ final class PgUpgradeFailure {
      */
     private static String last(String text) {
         List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
-        int tail = Math.max(0, lines.size() - LAST);
+        int tail = Math.max(0, lines.size() - TAIL_LINES);
         int first =
                 IntStream.range(0, tail)
                         .filter(line -> ERROR.matcher(lines.get(line)).lookingAt())

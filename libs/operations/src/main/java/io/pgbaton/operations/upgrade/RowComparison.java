@@ -52,8 +52,9 @@ public final class RowComparison {
      */
     private static final int SPARE_MILLIS = 50;
 
-    private static final String ROWS_OF = "rows of ";
-    private static final String RESHAPED = "select name, shape from pgbaton_upgrade.reshaped()";
+    private static final String ROWS_PREFIX = "rows of ";
+    private static final String CHANGED_SHAPES_QUERY =
+            "select name, shape from pgbaton_upgrade.reshaped()";
 
     private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(10);
 
@@ -120,7 +121,7 @@ public final class RowComparison {
     }
 
     private void forgetReshaped(SideDatabases side, String database) throws NodeException {
-        Rows rows = side.ask(database, RESHAPED);
+        Rows rows = side.ask(database, CHANGED_SHAPES_QUERY);
         List<String> tables = rows.firstColumn();
         if (!tables.isEmpty()) {
             List<String> shapes =
@@ -193,8 +194,8 @@ public final class RowComparison {
     static List<String> tablesOf(String database, Collection<String> names) {
         int after = SchemaChanges.qualifyWithDatabase(database, "").length();
         return names.stream()
-                .filter(name -> name.length() > ROWS_OF.length() + after)
-                .map(name -> name.substring(ROWS_OF.length(), name.length() - after))
+                .filter(name -> name.length() > ROWS_PREFIX.length() + after)
+                .map(name -> name.substring(ROWS_PREFIX.length(), name.length() - after))
                 .filter(table -> names.contains(name(database, table)))
                 .toList();
     }
@@ -219,7 +220,7 @@ public final class RowComparison {
             SchemaChanges.Question serving, SchemaChanges.Question follower, String database)
             throws NodeException {
         List<Doubt> doubts = new ArrayList<>(unverifiedTables(serving, database));
-        follower.ask(database, RESHAPED)
+        follower.ask(database, CHANGED_SHAPES_QUERY)
                 .firstColumn()
                 .forEach(table -> doubts.add(new Doubt(table, false, null)));
         return doubts;
@@ -266,7 +267,7 @@ public final class RowComparison {
 
     /** Returns the name by which an operator accepts a difference in a table's rows. */
     static String name(String database, String table) {
-        return ROWS_OF + SchemaChanges.qualifyWithDatabase(database, table);
+        return ROWS_PREFIX + SchemaChanges.qualifyWithDatabase(database, table);
     }
 
     private boolean batch(String database, boolean recheck) throws NodeException {

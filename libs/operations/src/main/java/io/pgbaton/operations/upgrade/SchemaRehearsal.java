@@ -50,8 +50,8 @@ public final class SchemaRehearsal {
     private static final Pattern ERROR_LINE =
             Pattern.compile("(?:.*: )?(?:ERROR|WARNING|FATAL|PANIC):\\s+(.*)");
 
-    private final Path old;
-    private final Map<String, String> reach;
+    private final Path oldDataDirectory;
+    private final Map<String, String> connectionEnvironment;
     private final String control;
     private final ServerPrograms from;
     private final int to;
@@ -61,24 +61,24 @@ public final class SchemaRehearsal {
     /**
      * Prepares a rehearsal.
      *
-     * @param old the data directory of the first temporary server; all other files are created next
-     *     to it
-     * @param reach the environment variables with which {@code psql} connects to the server as a
-     *     superuser
+     * @param oldDataDirectory the data directory of the first temporary server; all other files are
+     *     created next to it
+     * @param connectionEnvironment the environment variables with which {@code psql} connects to
+     *     the server as a superuser
      * @param control the cluster's control role
      * @param from the server's current major version
      * @param to the target major version
      * @param progress called with a description of each step
      */
     public SchemaRehearsal(
-            Path old,
-            Map<String, String> reach,
+            Path oldDataDirectory,
+            Map<String, String> connectionEnvironment,
             String control,
             int from,
             int to,
             Consumer<String> progress) {
-        this.old = old;
-        this.reach = reach;
+        this.oldDataDirectory = oldDataDirectory;
+        this.connectionEnvironment = connectionEnvironment;
         this.control = control;
         this.from = ServerPrograms.ofVersion(Integer.toString(from));
         this.to = to;
@@ -100,7 +100,7 @@ public final class SchemaRehearsal {
         }
         String superuser = ask(SUPERUSER);
         String needs = ask("select pgbaton_upgrade.needs()");
-        Path schema = old.resolveSibling("schema.sql");
+        Path schema = oldDataDirectory.resolveSibling("schema.sql");
         require(
                 List.of(
                         from.path("pg_dumpall"),
@@ -113,15 +113,15 @@ public final class SchemaRehearsal {
                 new ArrayList<>(
                         List.of(
                                 from.path("initdb"),
-                                "--pgdata=" + old,
+                                "--pgdata=" + oldDataDirectory,
                                 "--username=" + superuser,
                                 "--auth=trust",
                                 "--no-sync"));
         words.addAll(ask(LOCALE).lines().toList());
         require(words);
-        new IsolatedServerConfig(old).configure(MEGABYTES, needs);
+        new IsolatedServerConfig(oldDataDirectory).configure(MEGABYTES, needs);
         progress.accept("publishing the schema on a temporary server of the current version");
-        try (CopyServer server = CopyServer.start(old, from, false)) {
+        try (CopyServer server = CopyServer.start(oldDataDirectory, from, false)) {
             server.awaitReadyAndQuery(superuser, "select 1");
             execute(server, superuser, schema);
             found.remove("role \"%s\" already exists".formatted(superuser));
@@ -129,9 +129,10 @@ public final class SchemaRehearsal {
             UpgradedCopy.removeAttverOptions(server, superuser);
         }
         progress.accept("upgrading the temporary server to PostgreSQL " + to);
-        Path made = old.resolveSibling("new");
+        Path made = oldDataDirectory.resolveSibling("new");
         try {
-            new UpgradedCopy(old, made, to).upgrade(new UpgradedCopy.Replayed(superuser, needs));
+            new UpgradedCopy(oldDataDirectory, made, to)
+                    .upgrade(new UpgradedCopy.Replayed(superuser, needs));
         } catch (UpgradeRefused e) {
             found.add(String.valueOf(e.getMessage()));
             return List.copyOf(found);
@@ -156,7 +157,7 @@ public final class SchemaRehearsal {
                         .map(UpgradeGrants::connectCommand)
                         .map(connect -> connect + trial)
                         .collect(Collectors.joining());
-        Path file = old.resolveSibling(publication + ".sql");
+        Path file = oldDataDirectory.resolveSibling(publication + ".sql");
         String grants = UpgradeGrants.script(control, databases, List.of());
         IsolatedServerConfig.write(file, grants + "\n\\unset ON_ERROR_STOP\n" + script);
         execute(server, superuser, file);
@@ -184,7 +185,7 @@ public final class SchemaRehearsal {
     }
 
     private String require(List<String> words) {
-        Program.Result ended = Program.run(words, reach, Limit.WORK);
+        Program.Result ended = Program.run(words, connectionEnvironment, Limit.WORK);
         if (!ended.succeeded()) {
             throw new BackupException(ended.output().strip());
         }

@@ -58,10 +58,10 @@ public final class SideDatabases implements AutoCloseable {
     private final StepGuard guard;
     private final Map<String, Session> sessions = new TreeMap<>();
     private final Map<String, String> oids = new HashMap<>();
-    private final SchemaChanges.Question briefly;
+    private final SchemaChanges.Question oneOffQuery;
 
-    private SideDatabases(SchemaChanges.Question briefly, Duration timeout, StepGuard guard) {
-        this.briefly = briefly;
+    private SideDatabases(SchemaChanges.Question oneOffQuery, Duration timeout, StepGuard guard) {
+        this.oneOffQuery = oneOffQuery;
         this.timeout = timeout;
         this.guard = guard;
     }
@@ -158,7 +158,7 @@ public final class SideDatabases implements AutoCloseable {
      * session, as with a template.
      */
     Rows queryAnyDatabase(String database, String sql) throws NodeException {
-        return sessions.containsKey(database) ? ask(database, sql) : briefly.ask(database, sql);
+        return sessions.containsKey(database) ? ask(database, sql) : oneOffQuery.ask(database, sql);
     }
 
     Rows ask(String database, String sql) throws NodeException {

@@ -38,7 +38,7 @@ public final class SideReplication {
      */
     public static final String COPY_SLOT = "pgbaton_upgrade_copy";
 
-    private static final Duration DROP = Duration.ofSeconds(10);
+    private static final Duration DROP_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -100,7 +100,7 @@ public final class SideReplication {
         boolean dropped =
                 Wait.every(POLL_INTERVAL)
                         .until(
-                                DROP,
+                                DROP_TIMEOUT,
                                 () -> {
                                     side.ask(
                                             database,

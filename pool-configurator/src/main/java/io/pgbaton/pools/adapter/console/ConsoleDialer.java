@@ -14,10 +14,10 @@ record ConsoleDialer(NodeDialer nodes, NodeAddress address, Login login) {
      * The connection timeout. It is generous because the first SCRAM exchange is slow in a newly
      * started JVM.
      */
-    private static final Duration CONNECT = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     Session dial() throws NodeException {
-        return nodes.connect(address, login.resumable("console"), CONNECT);
+        return nodes.connect(address, login.resumable("console"), CONNECT_TIMEOUT);
     }
 
     /**
@@ -27,7 +27,7 @@ record ConsoleDialer(NodeDialer nodes, NodeAddress address, Login login) {
      */
     boolean refused() {
         try {
-            nodes.ping(address, login, CONNECT);
+            nodes.ping(address, login, CONNECT_TIMEOUT);
             return false;
         } catch (NodeException e) {
             return e.kind() == NodeException.Kind.REFUSED;

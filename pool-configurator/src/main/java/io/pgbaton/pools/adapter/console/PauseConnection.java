@@ -22,7 +22,7 @@ final class PauseConnection {
     private static final Logger LOG = Logger.getLogger(PauseConnection.class);
 
     private final ConsoleDialer dialer;
-    private final Duration bound;
+    private final Duration responseTimeout;
     private @Nullable Session session;
     private @Nullable CompletableFuture<@Nullable Void> inFlight;
     private boolean dialing;
@@ -32,12 +32,12 @@ final class PauseConnection {
     /**
      * Creates a pause connection without connecting yet.
      *
-     * @param bound the time after which the wait for a response is abandoned; the pause itself
-     *     stays in effect
+     * @param responseTimeout the time after which the wait for a response is abandoned; the pause
+     *     itself stays in effect
      */
-    PauseConnection(ConsoleDialer dialer, Duration bound) {
+    PauseConnection(ConsoleDialer dialer, Duration responseTimeout) {
         this.dialer = dialer;
-        this.bound = bound;
+        this.responseTimeout = responseTimeout;
     }
 
     /**
@@ -99,7 +99,7 @@ final class PauseConnection {
             Session connection = open != null && open.isOpen() ? open : dialed();
             connection.query(
                     databases.stream().map(d -> "PAUSE " + ConsoleAnswers.quoted(d)).toList(),
-                    bound);
+                    responseTimeout);
             answer.complete(null);
         } catch (NodeException e) {
             if (databases.size() > 1) {
@@ -119,7 +119,7 @@ final class PauseConnection {
             if (open == null || !open.isOpen()) {
                 dialed();
             } else {
-                open.query("SHOW VERSION", PgBouncerConsole.STATEMENT);
+                open.query("SHOW VERSION", PgBouncerConsole.STATEMENT_TIMEOUT);
             }
         } catch (NodeException e) {
             LOG.debugf("PgBouncer console connection for PAUSE is down reason=%s", e.getMessage());

@@ -36,7 +36,7 @@ public final class PgBouncerConsole implements Console {
     private static final Logger LOG = Logger.getLogger(PgBouncerConsole.class);
 
     /** The timeout of a console command. It is generous, because a timeout costs a new login. */
-    static final Duration STATEMENT = Duration.ofSeconds(2);
+    static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * The maximum number of connections for {@code PAUSE}. Up to this many databases get their own
@@ -109,7 +109,7 @@ public final class PgBouncerConsole implements Console {
     @Override
     public void resume(String database) throws ConsoleFailure {
         try {
-            session().query("RESUME " + ConsoleAnswers.quoted(database), STATEMENT);
+            session().query("RESUME " + ConsoleAnswers.quoted(database), STATEMENT_TIMEOUT);
         } catch (NodeException e) {
             if (!ConsoleAnswers.notPaused(e)) {
                 throw failure(e);
@@ -150,9 +150,9 @@ public final class PgBouncerConsole implements Console {
         }
         try {
             Session one = session();
-            Rows paused = one.query("SHOW DATABASES", STATEMENT);
-            Rows pools = one.query("SHOW POOLS", STATEMENT);
-            Rows servers = one.query("SHOW SERVERS", STATEMENT);
+            Rows paused = one.query("SHOW DATABASES", STATEMENT_TIMEOUT);
+            Rows pools = one.query("SHOW POOLS", STATEMENT_TIMEOUT);
+            Rows servers = one.query("SHOW SERVERS", STATEMENT_TIMEOUT);
             return ConsoleAnswers.pausedAndDrained(databases, paused, pools, servers);
         } catch (NodeException e) {
             LOG.debugf("cannot check for running transactions console=%s reason=%s", address, e);
@@ -184,7 +184,7 @@ public final class PgBouncerConsole implements Console {
 
     private void kill(String client) throws ConsoleFailure {
         try {
-            session().query("KILL_CLIENT " + client, STATEMENT);
+            session().query("KILL_CLIENT " + client, STATEMENT_TIMEOUT);
         } catch (NodeException e) {
             if (e.kind() != NodeException.Kind.SQL) {
                 throw failure(e);
@@ -238,7 +238,7 @@ public final class PgBouncerConsole implements Console {
 
     private Rows query(String sql) throws ConsoleFailure {
         try {
-            return session().query(sql, STATEMENT);
+            return session().query(sql, STATEMENT_TIMEOUT);
         } catch (NodeException e) {
             throw failure(e);
         }
@@ -253,7 +253,7 @@ public final class PgBouncerConsole implements Console {
         requireAdminRights(fresh);
         fresh.onClosed(onLost);
         session = fresh;
-        String version = fresh.query("SHOW VERSION", STATEMENT).singleText();
+        String version = fresh.query("SHOW VERSION", STATEMENT_TIMEOUT).singleText();
         if (!versionReported) {
             versionReported = true;
             LOG.infof("connected to the PgBouncer console console=%s version=%s", address, version);
@@ -275,7 +275,7 @@ public final class PgBouncerConsole implements Console {
      */
     private void requireAdminRights(Session fresh) throws NodeException {
         try {
-            fresh.query("RESUME pgbouncer", STATEMENT);
+            fresh.query("RESUME pgbouncer", STATEMENT_TIMEOUT);
         } catch (NodeException e) {
             if (!ConsoleAnswers.notPaused(e)) {
                 fresh.close();

@@ -43,7 +43,7 @@ public final class PcpPgpool implements Pgpool {
     private final SessionThroughPgpool sessions;
     private final List<Node> nodes;
     private final Function<String, Set<String>> addresses;
-    private final Set<String> advised = new HashSet<>();
+    private final Set<String> loggedAdvice = new HashSet<>();
     private boolean premature;
     private boolean watchdog;
     private boolean onlyThePrimary;
@@ -84,7 +84,7 @@ public final class PcpPgpool implements Pgpool {
     public List<PgpoolBackend> backends() throws ConsoleFailure {
         PgpoolSettings settings = ask(Pcp::settings);
         for (String advice : settings.advice()) {
-            if (advised.add(advice)) {
+            if (loggedAdvice.add(advice)) {
                 LOG.warnf(
                         "pgpool.conf has a setting that should be changed pcp=%s advice=%s",
                         pcp, advice);

@@ -21,8 +21,8 @@ import org.jboss.logging.Logger;
 public final class SessionThroughPgpool {
 
     private static final Logger LOG = Logger.getLogger(SessionThroughPgpool.class);
-    private static final Duration CONNECT = Duration.ofSeconds(2);
-    private static final Duration STATEMENT = Duration.ofSeconds(1);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(1);
 
     /**
      * Returns the query that describes the node reached. Its leading SQL comment stops pgpool from
@@ -92,7 +92,7 @@ public final class SessionThroughPgpool {
 
     private ReachedNode directly(Target target) throws NodeException {
         NodeAddress node = new NodeAddress(target.node(), target.host(), target.port());
-        try (Session session = dialer.connect(node, login, CONNECT)) {
+        try (Session session = dialer.connect(node, login, CONNECT_TIMEOUT)) {
             return ask(session, target);
         }
     }
@@ -100,12 +100,13 @@ public final class SessionThroughPgpool {
     private static ReachedNode ask(Session session, Target target) throws NodeException {
         PrimaryCheck check = target.check();
         return reached(
-                session.query(reachedNodeQuery(check == null ? "true" : check.sql()), STATEMENT));
+                session.query(
+                        reachedNodeQuery(check == null ? "true" : check.sql()), STATEMENT_TIMEOUT));
     }
 
     private Session open() throws ConsoleFailure {
         try {
-            return dialer.connect(address, login, CONNECT);
+            return dialer.connect(address, login, CONNECT_TIMEOUT);
         } catch (NodeException e) {
             String repair =
                     e.kind() == NodeException.Kind.REJECTED
@@ -139,7 +140,7 @@ public final class SessionThroughPgpool {
             return;
         }
         versionReported = true;
-        String version = session.query("SHOW pool_version", STATEMENT).singleText();
+        String version = session.query("SHOW pool_version", STATEMENT_TIMEOUT).singleText();
         LOG.infof("connected to pgpool pool=%s version=%s", address, version);
         PgpoolVersion.advice(version)
                 .ifPresent(advice -> LOG.warnf("%s pool=%s version=%s", advice, address, version));

@@ -17,7 +17,7 @@ public record TakeoverReadiness(
         Instant at, State state, @Nullable Instant checkedAt, List<String> reasons) {
 
     /** The age at which a state that the standby site has not repeated becomes unknown. */
-    private static final Duration VALID = Duration.ofMinutes(1);
+    private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
     /** Whether a takeover would work. */
     public enum State {
@@ -38,7 +38,7 @@ public record TakeoverReadiness(
 
     /** Returns this state, or an unknown one if it is outdated. */
     public TakeoverReadiness asOf(Instant now) {
-        return now.isBefore(at.plus(VALID))
+        return now.isBefore(at.plus(MAX_AGE))
                 ? this
                 : new TakeoverReadiness(
                         at,
