@@ -205,12 +205,14 @@ take_over() {
 
 # Starts a client that inserts consecutive numbers, and records those that were acknowledged.
 write_numbers() {
+    # Create the file first: await_writes may otherwise read it before the background shell has created it.
+    : >"$hosts/acknowledged"
     # shellcheck disable=SC2016 # expands in the inner shell
     client 6432 sh -c 'number=0
         while :; do
             number=$((number + 1))
             psql --no-psqlrc --quiet --command="insert into written (id) values ($number)" "$0" 2>/dev/null && echo $number
-        done' >"$hosts/acknowledged" &
+        done' >>"$hosts/acknowledged" &
     load=$!
 }
 
