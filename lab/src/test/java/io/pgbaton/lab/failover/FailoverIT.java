@@ -18,6 +18,7 @@ import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,14 +45,14 @@ class FailoverIT {
     @Test
     void shouldLoseNothingWhenThePrimarysHostDies() {
         // Given
-        String foretold = LabAdoption.cli(lab, "status");
+        String forecast = awaitForecastWithBothStandbys();
 
         // When
         DrillOutcome outcome = drill(FailoverDrill.Listener.NONE);
 
         // Then
         assertThat(outcome.good()).as("%s", outcome).isTrue();
-        assertThat(foretold)
+        assertThat(forecast)
                 .containsPattern(
                         "If %s is lost, .*%s.* takes over"
                                 .formatted(outcome.oldPrimary(), outcome.writable().getFirst()));
@@ -125,6 +126,16 @@ class FailoverIT {
             ADOPTED.assertWritesGoOn(load, primary.name());
         }
         alarm.end();
+    }
+
+    /**
+     * Returns the output of {@code pgbaton status} once it names both standbys as successors. The
+     * decider updates the forecast periodically, so it can still describe the previous test's
+     * fault.
+     */
+    private static String awaitForecastWithBothStandbys() {
+        Pattern takeover = Pattern.compile("is lost, pg\\d or pg\\d takes over");
+        return await().atMost(TIMEOUT).until(() -> LabAdoption.status(lab), takeover.asPredicate());
     }
 
     private static DrillOutcome drill(FailoverDrill.Listener listener) {
