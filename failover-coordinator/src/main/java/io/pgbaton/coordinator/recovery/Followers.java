@@ -307,7 +307,8 @@ final class Followers {
                         ? sendHeld(control, true, ifHeld)
                         : null;
             }
-            try (Standby standby = Revocation.sparingHeld(access).revokeAndDrain(node, control)) {
+            try (Standby standby =
+                    Revocation.skippingHeldStandby(access).revokeAndDrain(node, control)) {
                 return startRepoint(standby);
             } catch (ReplayHeld e) {
                 return sendHeld(control, false, ifHeld);

@@ -187,13 +187,13 @@ public final class ParallelRevocation implements AutoCloseable {
         }
     }
 
-    private void deliver(NodeAccess access, String node, boolean spareHeld) {
+    private void deliver(NodeAccess access, String node, boolean skipHeldStandby) {
         // A late revocation stops when the grace period ends. The session of one that was
         // delivered in time stays usable for arming and repointing.
         AtomicBoolean delivered = new AtomicBoolean();
         NodeAccess wanted = access.whileWanted(() -> delivered.get() || !over);
         try {
-            Standby standby = revoke(wanted, node, spareHeld);
+            Standby standby = revoke(wanted, node, skipHeldStandby);
             endLock.lock();
             try {
                 if (over) {
@@ -221,9 +221,10 @@ public final class ParallelRevocation implements AutoCloseable {
         Objects.requireNonNull(asked.get(node)).complete(true);
     }
 
-    private Standby revoke(NodeAccess wanted, String node, boolean spareHeld)
+    private Standby revoke(NodeAccess wanted, String node, boolean skipHeldStandby)
             throws NodeException, NotRevoked {
-        Revocation revocation = spareHeld ? Revocation.sparingHeld(wanted) : new Revocation(wanted);
+        Revocation revocation =
+                skipHeldStandby ? Revocation.skippingHeldStandby(wanted) : new Revocation(wanted);
         ControlSession control = wanted.openControl(node);
         boolean done = false;
         try {

@@ -96,7 +96,7 @@ public final class Revocation {
     private static final Duration PARKED_FOR = Duration.ofMillis(30);
 
     private final NodeAccess access;
-    private final boolean spareHeld;
+    private final boolean skipHeldStandby;
 
     /**
      * Creates a revocation that also revokes a held standby: it resumes paused replay, and waits
@@ -106,16 +106,16 @@ public final class Revocation {
         this(access, false);
     }
 
-    private Revocation(NodeAccess access, boolean spareHeld) {
+    private Revocation(NodeAccess access, boolean skipHeldStandby) {
         this.access = access;
-        this.spareHeld = spareHeld;
+        this.skipHeldStandby = skipHeldStandby;
     }
 
     /**
      * Returns a revocation that throws {@link ReplayHeld} for a standby whose replay is delayed or
      * paused by an operator.
      */
-    static Revocation sparingHeld(NodeAccess access) {
+    static Revocation skippingHeldStandby(NodeAccess access) {
         return new Revocation(access, true);
     }
 
@@ -244,7 +244,7 @@ public final class Revocation {
         Poll poll = Poll.within(access.timing().step());
         Rows now = state(control);
         boolean paused = !"not paused".equals(now.get(0, "pause"));
-        if (spareHeld
+        if (skipHeldStandby
                 && paused
                 && (files.isOperatorPause() || ReplayMode.read(control).delayed())) {
             throw flagAsHeld(control, files, files.isOperatorPause(), true);
@@ -287,7 +287,7 @@ public final class Revocation {
     }
 
     private boolean waitsForDelay(Rows state) {
-        return spareHeld && ReplayMode.DELAY.equals(state.get(0, "waits"));
+        return skipHeldStandby && ReplayMode.DELAY.equals(state.get(0, "waits"));
     }
 
     /**

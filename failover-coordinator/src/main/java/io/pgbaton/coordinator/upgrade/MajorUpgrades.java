@@ -330,7 +330,7 @@ public final class MajorUpgrades {
             throws NodeException {
         MajorUpgrade next = watch.check(upgrade);
         if (watch.hadApplyError()) {
-            if (timers.claimIfDue("anew", DISCARD_RESULTS_INTERVAL)) {
+            if (timers.claimIfDue("discard-results", DISCARD_RESULTS_INTERVAL)) {
                 try (SideDatabases serving = open(context.spec(), upgrade.publisher())) {
                     serving.comparison().discardRowResults();
                 }
@@ -340,7 +340,7 @@ public final class MajorUpgrades {
             // Limit the comparison: on a large cluster it takes hours, and replication must be
             // checked throughout.
             Deadline deadline = Deadline.after(DISCARD_RESULTS_INTERVAL);
-            boolean again = timers.claimIfDue("all again", RECOMPARE_INTERVAL);
+            boolean again = timers.claimIfDue("compare-all", RECOMPARE_INTERVAL);
             compare(
                     upgrade,
                     other,

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CachedMonitors implements StatusReader.Monitors {
 
-    private static final Duration MAX_AGE = Duration.ofSeconds(2);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
 
     /**
      * The maximum age of cached observations. It is below the 10 s after which the status treats an
      * observation as outdated.
      */
-    private static final Duration USABLE = Duration.ofSeconds(7);
+    private static final Duration MAX_AGE = Duration.ofSeconds(7);
 
     private record Answers(long atNanos, Map<String, MonitorReport> reports) {}
 
@@ -64,8 +64,9 @@ public final class CachedMonitors implements StatusReader.Monitors {
             known = last;
             Duration age = Duration.ofNanos(ticker.nanos() - known.atNanos());
             boolean usable =
-                    age.compareTo(USABLE) < 0 && known.reports().keySet().containsAll(addresses);
-            boolean due = !usable || (age.compareTo(MAX_AGE) >= 0 && !roleMoves.getAsBoolean());
+                    age.compareTo(MAX_AGE) < 0 && known.reports().keySet().containsAll(addresses);
+            boolean due =
+                    !usable || (age.compareTo(REFRESH_INTERVAL) >= 0 && !roleMoves.getAsBoolean());
             if (pending == null && due) {
                 pending =
                         CompletableFuture.supplyAsync(

@@ -22,13 +22,8 @@ import java.util.stream.IntStream;
  * each operation in the history. They reconnect after an error.
  */
 final class AppendClients implements AutoCloseable {
-    /**
-     * The number of lists in use at a time. The next constant is the number of appends after which
-     * a list is retired.
-     */
-    private static final int IN_USE = 8;
-
-    private static final int RETIREMENT = 40;
+    private static final int ACTIVE_LISTS = 8;
+    private static final int APPENDS_PER_LIST = 40;
     private static final Duration THINK_TIME = Duration.ofMillis(80);
     private static final Duration RECONNECT_DELAY = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(25);
@@ -131,8 +126,9 @@ final class AppendClients implements AutoCloseable {
 
     /** Picks one to three of the lists that are in use. */
     private List<Integer> pick(RandomGenerator random, long count) {
-        int window = firstList + (int) (count / (IN_USE * RETIREMENT / 2)) * IN_USE;
-        return random.ints(window, window + IN_USE)
+        int window =
+                firstList + (int) (count / (ACTIVE_LISTS * APPENDS_PER_LIST / 2)) * ACTIVE_LISTS;
+        return random.ints(window, window + ACTIVE_LISTS)
                 .distinct()
                 .limit(1 + random.nextInt(3))
                 .sorted()
