@@ -6,6 +6,7 @@ import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.ComponentStatus;
 import io.pgbaton.coordinator.domain.finding.Forecast;
+import io.pgbaton.coordinator.domain.verdict.CalmEvidence;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
@@ -42,7 +43,8 @@ final class FailureForecastWriter {
     }
 
     /**
-     * Recomputes the outlook while the primary is healthy, unless the last update was very recent.
+     * Recomputes the outlook while the primary is healthy, unless the last update was very recent,
+     * or a healthy standby would count as unreachable because its next probe is still due.
      *
      * @param following the standbys whose failure is evaluated
      * @param successions returns the nodes that could replace the primary, given some evidence
@@ -52,7 +54,7 @@ final class FailureForecastWriter {
             Evidence evidence,
             Set<String> following,
             Function<Evidence, Forecast.Succession> successions) {
-        if (!timers.claimIfDue(this, WRITE_INTERVAL)) {
+        if (CalmEvidence.awaitsProbe(evidence) || !timers.claimIfDue(this, WRITE_INTERVAL)) {
             return;
         }
         FailureForecast forecast =

@@ -7,6 +7,7 @@ import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -62,6 +63,19 @@ public final class CalmEvidence {
         return primaries.equals(Set.of(primary))
                 ? Optional.of(new Evidence(byNode))
                 : Optional.empty();
+    }
+
+    /**
+     * Returns whether the evidence lacks a node's state only because it is no longer calm. The
+     * standbys of an idle cluster are probed so rarely that another node's failure can expire all
+     * their observations until the next probe.
+     */
+    public static boolean awaitsProbe(Evidence evidence) {
+        return evidence.byNode().values().stream()
+                .map(Map::values)
+                .filter(observations -> observations.stream().noneMatch(AgedObservation::fresh))
+                .flatMap(Collection::stream)
+                .anyMatch(expired -> expired.answered() && expired.age().compareTo(VALIDITY) <= 0);
     }
 
     private static boolean isStreaming(NodeState standby) {
