@@ -16,6 +16,7 @@ import io.pgbaton.coordinator.domain.verdict.Judge;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.switchover.Handover;
+import io.pgbaton.coordinator.recovery.switchover.HandoverDeadline;
 import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
 import io.pgbaton.coordinator.recovery.switchover.TransactionDrain;
 import java.time.Duration;
@@ -48,6 +49,11 @@ final class ActiveSiteHandover {
     private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(8);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    private static final List<SwitchoverReport.Check> OVERTAKEN =
+            List.of(
+                    new SwitchoverReport.Check(
+                            "primary", false, DisturbanceWait.FAILOVER_MEANWHILE));
 
     private final SiteContext site;
     private final OwnRestarts restarts;
@@ -98,10 +104,7 @@ final class ActiveSiteHandover {
                         .isEmpty()) {
             List<SwitchoverReport.Check> checks = checks(request, topology, snapshot);
             if (disturbance.wasOvertaken(request.id(), topology.epoch())) {
-                checks =
-                        List.of(
-                                new SwitchoverReport.Check(
-                                        "primary", false, DisturbanceWait.FAILOVER_MEANWHILE));
+                checks = OVERTAKEN;
             } else if (SiteChecks.mayPassSoon(checks)
                     && disturbance.shouldWait(request.id(), topology.epoch())) {
                 return;
@@ -162,7 +165,11 @@ final class ActiveSiteHandover {
     }
 
     private void begin(SiteNote.Request request, Topology topology, SiteSnapshot snapshot) {
-        List<SwitchoverReport.Check> checks = checks(request, topology, snapshot);
+        // The other site resumes its pools when it learns of a later epoch.
+        List<SwitchoverReport.Check> checks =
+                preparation != null && preparation.epoch().equals(topology.epoch())
+                        ? checks(request, topology, snapshot)
+                        : OVERTAKEN;
         if (!checks.stream().allMatch(SwitchoverReport.Check::passed)) {
             writeAnswer(topology, request, checks, null);
             return;
@@ -176,7 +183,12 @@ final class ActiveSiteHandover {
                             site.decider().drainPlan(site.spec()),
                             preparation == null ? null : preparation.waitedFrom());
             new Handover(paced, site.journalStore(), site.pauses())
-                    .begin(topology, site.sites().other(), request.author(), drain);
+                    .begin(
+                            topology,
+                            site.sites().other(),
+                            request.author(),
+                            drain,
+                            new HandoverDeadline(request.deadlineMillis()));
         } catch (SwitchoverAborted e) {
             writeAnswer(
                     topology,

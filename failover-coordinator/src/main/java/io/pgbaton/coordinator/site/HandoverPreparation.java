@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.site;
 
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.request.SwitchoverReport;
@@ -42,6 +43,11 @@ final class HandoverPreparation {
     HandoverPreparation(SiteContext site, Topology topology) {
         this.site = site;
         this.topology = topology;
+    }
+
+    /** Returns the epoch in which the request was approved. */
+    Epoch epoch() {
+        return topology.epoch();
     }
 
     boolean isRunning() {

@@ -19,6 +19,7 @@ import io.pgbaton.coordinator.journal.SiteStore;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.Deadline;
 import io.pgbaton.coordinator.recovery.SiteTaking;
+import io.pgbaton.coordinator.recovery.switchover.HandoverDeadline;
 import io.pgbaton.coordinator.recovery.switchover.PoolPauses;
 import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The standby site's part of a planned site switchover: requests the active role, waits for the
@@ -53,6 +55,12 @@ final class StandbySiteTakeover {
      * for transactions.
      */
     private static final Duration BATON_TIMEOUT = Duration.ofSeconds(8);
+
+    /**
+     * The part of {@link #BATON_TIMEOUT} that is reserved for stopping writes, and for the baton's
+     * arrival.
+     */
+    private static final Duration HANDOVER_TIME = Duration.ofSeconds(4);
 
     /**
      * How long to wait for the old primary to stop. After that the switchover continues, and the
@@ -164,7 +172,7 @@ final class StandbySiteTakeover {
         }
         try {
             if (!sent) {
-                site.poller().write(followed.primary(), request(request, dryRun, false));
+                site.poller().write(followed.primary(), request(request, dryRun, null));
                 asked = request.id();
                 askedWith = List.copyOf(checks);
             }
@@ -215,6 +223,9 @@ final class StandbySiteTakeover {
         site.journalStore().site().record(snapshot::withStartTimes);
         try (PoolPauses.PauseWatch pools = site.pauses().startWatching();
                 Session primary = site.poller().open(followed.primary())) {
+            long primaryMillis =
+                    HandoverDeadline.readClock(sql -> primary.query(sql, NodePoller.TIMEOUT));
+            long readAtNanos = System.nanoTime();
             Journal awaiting =
                     new SiteTaking(site.recovery(), site.journalStore(), site.sites())
                             .openWaitingJournal(
@@ -225,10 +236,30 @@ final class StandbySiteTakeover {
                     site.spec(),
                     awaiting.epoch(),
                     Deadline.after(site.decider().drainPlan(site.spec()).pause()));
-            Notes.write(primary, request(request, false, true), NodePoller.TIMEOUT);
+            Duration allowed =
+                    maxWait().minus(HANDOVER_TIME).plusNanos(System.nanoTime() - readAtNanos);
+            reportPause(primary, request(request, false, primaryMillis + allowed.toMillis()));
         } catch (SwitchoverAborted | NodeException e) {
             giveUp(String.valueOf(e.getMessage()), followed);
         }
+    }
+
+    /**
+     * A failure does not end the wait for the baton: the note may have been committed, or may still
+     * arrive, so the pools must stay paused beyond its deadline.
+     */
+    private static void reportPause(Session primary, SiteNote.Request paused) {
+        try {
+            Notes.write(primary, paused, NodePoller.TIMEOUT);
+        } catch (NodeException e) {
+            LOG.warnf(
+                    "the other site may not have been notified that the pools are paused cause=%s",
+                    e.getMessage());
+        }
+    }
+
+    private Duration maxWait() {
+        return BATON_TIMEOUT.plus(site.decider().drainPlan(site.spec()).pause());
     }
 
     /**
@@ -249,10 +280,7 @@ final class StandbySiteTakeover {
                         .collect(Collectors.joining("; "));
         if (!refused.isEmpty()) {
             giveUp(refused, followed);
-        } else if (timers.track(Journal.AWAITING, open.epoch())
-                        .compareTo(
-                                BATON_TIMEOUT.plus(site.decider().drainPlan(site.spec()).pause()))
-                > 0) {
+        } else if (timers.track(Journal.AWAITING, open.epoch()).compareTo(maxWait()) > 0) {
             giveUp(
                     "site %s did not hand over in time; if it hands over later, this site will still become active"
                             .formatted(site.sites().other()),
@@ -279,18 +307,22 @@ final class StandbySiteTakeover {
                                     site.poller()
                                             .write(
                                                     followed.primary(),
-                                                    request(request, true, false)));
+                                                    request(request, true, null)));
                 });
     }
 
+    /**
+     * @param deadlineMillis null unless the pools have paused
+     */
     private SiteNote.Request request(
-            SiteActivationRequest request, boolean dryRun, boolean paused) {
+            SiteActivationRequest request, boolean dryRun, @Nullable Long deadlineMillis) {
         return new SiteNote.Request(
                 request.id(),
                 request.author(),
                 SiteChecks.declaredNodes(site.spec()),
                 dryRun,
-                paused);
+                deadlineMillis != null,
+                deadlineMillis);
     }
 
     private static Optional<SiteNote.Answer> answer(

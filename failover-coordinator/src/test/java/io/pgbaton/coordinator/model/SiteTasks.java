@@ -12,6 +12,7 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.SiteTaking;
 import io.pgbaton.coordinator.recovery.SqlFence;
 import io.pgbaton.coordinator.recovery.switchover.Handover;
+import io.pgbaton.coordinator.recovery.switchover.HandoverDeadline;
 import io.pgbaton.coordinator.recovery.switchover.PoolPauses;
 import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
 import java.util.List;
@@ -40,7 +41,8 @@ final class SiteTasks {
                             journalStore.topology().orElseThrow(),
                             sites.other(),
                             "the model",
-                            Task.drain(context));
+                            Task.drain(context),
+                            new HandoverDeadline(null));
             case KEEP -> handover.stayActive(journalStore.openJournal().orElseThrow());
             case AWAIT -> taking.openWaitingJournal(epoch(seen), "asked");
             case STOP_AWAITING -> site.deleteBatonWait();

@@ -51,6 +51,12 @@ record NodeData(PostgresServer node) {
                 .isPresent();
     }
 
+    /** Returns whether {@code nextval} was called for a sequence in the database postgres. */
+    boolean hasUsedSequence(String sequence) {
+        return ask(Role.CONTROL, "postgres", "SELECT 1 FROM " + sequence + " WHERE is_called")
+                .isPresent();
+    }
+
     /** Creates a table in a commit that does not wait for any standby. */
     void createLocally(String table) throws SQLException {
         try (Connection connection = node.connect(Role.APP, "orders");

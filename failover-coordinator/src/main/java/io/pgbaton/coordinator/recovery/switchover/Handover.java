@@ -52,9 +52,15 @@ public final class Handover {
      * offers the baton} or is marked as aborted.
      *
      * @param site the site that is to become active
+     * @param remotePause how long that site's pools stay paused for this handover
      * @throws SwitchoverAborted if the handover cannot begin; nothing was changed
      */
-    public void begin(Topology topology, String site, String author, TransactionDrain drain)
+    public void begin(
+            Topology topology,
+            String site,
+            String author,
+            TransactionDrain drain,
+            HandoverDeadline remotePause)
             throws SwitchoverAborted {
         Journal planned =
                 journalStore
@@ -69,6 +75,7 @@ public final class Handover {
                         new WriteHalt(context.access(planned.promise()), topology.primary())) {
             try {
                 drain.awaitTransactions(writeHalt);
+                remotePause.requireNotPassed(writeHalt::execute);
             } catch (NodeException | HigherPromiseException e) {
                 throw new SwitchoverAborted(String.valueOf(e.getMessage()));
             }
@@ -76,7 +83,7 @@ public final class Handover {
             context.publishStarted(journalStore.succession().begin(planned, List.of()), false);
             times.recordStepEnd("own", null);
             try {
-                halt(topology, pauseWatch, drain, writeHalt);
+                halt(topology, pauseWatch, drain, writeHalt, remotePause);
             } catch (SwitchoverAborted | NodeException | HigherPromiseException e) {
                 note(Journal.GIVEN_UP, String.valueOf(e.getMessage()));
                 return;
@@ -103,12 +110,14 @@ public final class Handover {
             Topology topology,
             PoolPauses.PauseWatch pauseWatch,
             TransactionDrain drain,
-            WriteHalt writeHalt)
+            WriteHalt writeHalt,
+            HandoverDeadline remotePause)
             throws SwitchoverAborted, NodeException {
         writeHalt.prepare();
         Journal revoking =
                 journalStore.write(times.addTo(open()).withPhase(RecoveryPhase.REVOKING));
         Deadline deadline = drain.whilePaused(writeHalt, pauseWatch, revoking.epoch());
+        remotePause.requireNotPassed(writeHalt::execute);
         times.recordStepEnd("pause", null);
         times.recordStepEnd("standstill", "at " + writeHalt.halt(topology.epoch(), deadline));
     }

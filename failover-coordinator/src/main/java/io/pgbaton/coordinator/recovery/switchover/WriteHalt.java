@@ -93,8 +93,12 @@ public final class WriteHalt implements AutoCloseable {
 
     /** Returns the clients' transactions, queried through the locked session. */
     ClientTransactions transactions() {
-        return new ClientTransactions(
-                sql -> opening.join().execute(sql), ClientTransactions.ownRoles(access.spec()));
+        return new ClientTransactions(this::execute, ClientTransactions.ownRoles(access.spec()));
+    }
+
+    /** Runs a statement in the locked session. */
+    Rows execute(String sql) throws NodeException {
+        return opening.join().execute(sql);
     }
 
     /**

@@ -257,7 +257,7 @@ class SiteChecksTest {
     private static List<String> failedAtHandover(SiteChecks checks, List<String> nodes) {
         return checks
                 .forActiveSite(
-                        new SiteNote.Request("1", "dba", nodes, false, false),
+                        new SiteNote.Request("1", "dba", nodes, false, false, null),
                         Judgements.of(new Verdict.Healthy(), "answers"),
                         Optional.empty())
                 .stream()

@@ -39,8 +39,16 @@ public sealed interface SiteNote {
      * @param dryRun whether only the pre-flight checks are requested
      * @param paused whether the standby site's pools have paused, so that the active site may start
      *     the handover
+     * @param deadlineMillis the Unix time, by the primary's clock, after which the active site must
+     *     not stop writes; null unless the pools have paused, and from versions before 0.7.0
      */
-    record Request(String id, String author, List<String> nodes, boolean dryRun, boolean paused)
+    record Request(
+            String id,
+            String author,
+            List<String> nodes,
+            boolean dryRun,
+            boolean paused,
+            @Nullable Long deadlineMillis)
             implements SiteNote {
         public Request {
             nodes = List.copyOf(nodes);
