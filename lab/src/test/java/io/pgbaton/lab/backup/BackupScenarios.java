@@ -198,6 +198,10 @@ abstract class BackupScenarios {
         lab.kill("scheduler-1");
         lab.start("scheduler-1");
         assertThat(LabAdoption.cli(lab, "drill", "now")).contains("can be restored");
+        // A recovery target needs a commit between the backup and the gap.
+        lab.primary()
+                .orElseThrow()
+                .asSuperuser("select pg_current_xact_id();\nselect pg_switch_wal();");
         MarkerRows markerRows = new MarkerRows(lab);
         markerRows.commit("third");
         LabAdoption.cli(lab, "restore", "--to", markerRows.folder().toString(), "--latest");
