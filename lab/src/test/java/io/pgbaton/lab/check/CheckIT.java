@@ -212,6 +212,26 @@ class CheckIT {
     }
 
     @Test
+    void shouldDistinguishServersThatStartedInTheSameMicrosecond() {
+        try (UnmanagedServers servers = UnmanagedServers.of(17)) {
+            // Given
+            UnmanagedServer db1 = servers.primary();
+            db1.sql(
+                    "alter function pg_postmaster_start_time rename to actual_start_time",
+                    "create function pg_catalog.pg_postmaster_start_time() returns timestamptz return timestamptz '2020-01-01'");
+            servers.standby(db1);
+            servers.standby(db1);
+
+            // When
+            CheckResult checked = servers.check("host=10.77.0.1,10.77.0.2,10.77.0.3 user=watcher");
+
+            // Then
+            assertThat(checked.outputAsLine())
+                    .startsWith("If 10.77.0.1 died now, db2 or db3 could take over.");
+        }
+    }
+
+    @Test
     void shouldCheckOnlyTheSpecifiedCluster() {
         try (UnmanagedServers servers = UnmanagedServers.of(17)) {
             // Given

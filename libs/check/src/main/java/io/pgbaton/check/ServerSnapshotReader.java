@@ -33,10 +33,20 @@ final class ServerSnapshotReader {
                    pg_has_role('pg_read_all_settings', 'usage') and pg_has_role('pg_read_all_stats', 'usage') as may\
             """;
 
+    /**
+     * Identifies a running server among the copies of one database cluster. The postmaster's start
+     * time alone does not, because servers that are started together can have the same.
+     */
+    private static final String INSTANCE =
+            """
+            select concat_ws(' ', extract(epoch from pg_postmaster_start_time()), pid, extract(epoch from backend_start))
+              from (select) one left join pg_stat_activity on backend_type = 'checkpointer'\
+            """;
+
     private static final String SERVER_QUERY =
             """
-            select system_identifier::text as system, extract(epoch from pg_postmaster_start_time())::text as started,
-                   current_setting('port') as port, current_setting('cluster_name') as cluster,
+            select system_identifier::text as system, current_setting('port') as port,
+                   current_setting('cluster_name') as cluster,
                    current_setting('synchronous_standby_names') as names,
                    (select setting from pg_settings where name = 'synchronous_commit' and source not in %1$s) as level,
                    (select setting from pg_settings where name = 'default_transaction_read_only' and source not in %1$s) as readonly,
@@ -139,7 +149,7 @@ final class ServerSnapshotReader {
         Rows visitors = ask(CLIENT_APPLICATIONS);
         return new ServerSnapshot(
                 address,
-                system + " " + about.textOrEmpty(0, "started"),
+                system + " " + ask(INSTANCE).singleText(),
                 system,
                 major,
                 Integer.parseInt(about.textOrEmpty(0, "port")),
