@@ -1,16 +1,20 @@
 package io.pgbaton.lab.kubernetes;
 
 import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.host.LabFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +28,14 @@ final class ApiServer implements AutoCloseable {
     /** Has the data and the logs of all processes. */
     static final Path DIRECTORY = Path.of("target/api-server").toAbsolutePath();
 
-    private final Deque<Process> processes = new ArrayDeque<>();
+    private static final int LOG_LINES = 30;
+
+    /** Matches the first line of a Go program's crash report. */
+    private static final Pattern CRASH =
+            Pattern.compile("^(panic|fatal error|SIG[A-Z]+):|\"level\":\"(panic|fatal)\"");
+
+    /** The latest process of each name, in the order in which they were started. */
+    private final SequencedMap<String, Process> processes = new LinkedHashMap<>();
 
     /** Starts the API server, and returns when it is ready. */
     void start() {
@@ -116,22 +127,52 @@ final class ApiServer implements AutoCloseable {
     }
 
     /** Starts a process that ends with the API server. */
-    Process run(String name, Map<String, String> environment, String... command) {
+    void run(String name, Map<String, String> environment, String... command) {
         ProcessBuilder builder =
                 new ProcessBuilder(List.of(command))
                         .directory(DIRECTORY.toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(
-                                        DIRECTORY.resolve(name + ".log").toFile()));
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()));
         builder.environment().putAll(environment);
         try {
-            Process process = builder.start();
-            processes.push(process);
-            return process;
+            processes.putLast(name, builder.start());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Kills a process that {@link #run} has started. */
+    void kill(String name) {
+        Process process = processes.remove(name);
+        if (process != null) {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    /** Fails with an excerpt of its log if a process has exited without being killed. */
+    void requireRunning() {
+        processes.forEach((name, process) -> {
+            if (!process.isAlive()) {
+                throw new LabFailure(
+                        "%s exited with status %d; see %s"
+                                .formatted(name, process.exitValue(), log(name)),
+                        crashReportOrEnd(log(name)));
+            }
+        });
+    }
+
+    private static Path log(String name) {
+        return DIRECTORY.resolve(name + ".log");
+    }
+
+    private static String crashReportOrEnd(Path log) {
+        List<String> lines = Commands.run("cat", log.toString()).lines().toList();
+        int first =
+                IntStream.range(0, lines.size())
+                        .filter(line -> CRASH.matcher(lines.get(line)).find())
+                        .findFirst()
+                        .orElse(Math.max(0, lines.size() - LOG_LINES));
+        return lines.stream().skip(first).limit(LOG_LINES).collect(Collectors.joining("\n"));
     }
 
     private void runKubernetes(String program, String... options) {
@@ -144,6 +185,6 @@ final class ApiServer implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        List.copyOf(processes.reversed().keySet()).forEach(this::kill);
     }
 }

@@ -4,6 +4,7 @@ import static io.pgbaton.lab.kubernetes.ResourceCluster.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -18,6 +19,12 @@ abstract class OperatorApiFixture {
     static final OperatorLab LAB = new OperatorLab();
     static final Kubectl SYSTEM = LAB.system();
     static final ResourceCluster ORDERS = LAB.orders("shop");
+
+    /** Reports a crash as such, instead of as a timeout in each remaining test. */
+    @BeforeEach
+    void requireRunningLab() {
+        LAB.requireRunning();
+    }
 
     static void awaitPrimary(ResourceCluster cluster, String primary) {
         await(primary + " to be the primary", () -> cluster.primary().equals(primary));

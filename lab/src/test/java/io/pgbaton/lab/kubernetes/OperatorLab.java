@@ -32,7 +32,6 @@ final class OperatorLab implements AutoCloseable {
 
     private final ApiServer api = new ApiServer();
     private final Kubectl system = api.kubectl("pgbaton-system");
-    private @Nullable Process operator;
     private @Nullable SimulatedKubelets kubelets;
 
     void start() throws IOException {
@@ -89,7 +88,7 @@ final class OperatorLab implements AutoCloseable {
                 "KUBECONFIG",
                 api.kubeconfig("operator", system.run("create", "token", "operator").strip())
                         .toString());
-        operator = api.run("operator", environment, operatorCommand());
+        api.run("operator", environment, operatorCommand());
     }
 
     /** Like the other labs, this one prefers a native executable that is newer than the jar. */
@@ -114,9 +113,12 @@ final class OperatorLab implements AutoCloseable {
     }
 
     void stopOperator() {
-        if (operator != null) {
-            operator.destroyForcibly().onExit().join();
-        }
+        api.kill("operator");
+    }
+
+    /** Fails if a process has exited unexpectedly. */
+    void requireRunning() {
+        api.requireRunning();
     }
 
     /** From now on no pod starts or stops. */
