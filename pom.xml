@@ -39,7 +39,7 @@
 
   <properties>
     <!-- The version of pgbaton. Change it with release/set-version.sh, which also updates the files that cannot read it from here. -->
-    <revision>0.7.0-SNAPSHOT</revision>
+    <revision>0.8.0-SNAPSHOT</revision>
 
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

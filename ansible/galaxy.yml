@@ -1,6 +1,6 @@
 namespace: pgbaton
 name: cluster
-version: 0.7.0
+version: 0.8.0
 readme: README.md
 authors:
   - the developers of pgbaton

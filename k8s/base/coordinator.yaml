@@ -59,7 +59,7 @@ spec:
       initContainers:
         # Applies the cluster file: declares the cluster at the first start, and updates it when the file has changed.
         - name: declare
-          image: pgbaton/pgbaton:0.7.0
+          image: pgbaton/pgbaton:0.8.0
           command: [pgbaton-declare, /etc/pgbaton/cluster.yaml]
           envFrom:
             - configMapRef: { name: services }
@@ -77,7 +77,7 @@ spec:
             - { name: tmp, mountPath: /tmp }
       containers:
         - name: failover-coordinator
-          image: pgbaton/pgbaton:0.7.0
+          image: pgbaton/pgbaton:0.8.0
           args: [failover-coordinator]
           envFrom:
             - configMapRef: { name: services }

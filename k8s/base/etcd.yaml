@@ -36,7 +36,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: etcd
-          image: pgbaton/etcd:0.7.0
+          image: pgbaton/etcd:0.8.0
           env:
             - { name: ETCD_MEMBERS, value: "3" }
           ports:

@@ -30,7 +30,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: gateway
-          image: pgbaton/pgbaton:0.7.0
+          image: pgbaton/pgbaton:0.8.0
           args: [gateway]
           envFrom:
             - configMapRef: { name: services }

@@ -59,7 +59,7 @@ spec:
         # A sidecar container: it starts before PgBouncer and stops after it.
         - name: pool-configurator
           restartPolicy: Always
-          image: pgbaton/pgbaton:0.7.0
+          image: pgbaton/pgbaton:0.8.0
           args: [pool-configurator]
           envFrom:
             - configMapRef: { name: services }
@@ -92,7 +92,7 @@ spec:
             - { name: tmp, mountPath: /tmp }
       containers:
         - name: pgbouncer
-          image: pgbaton/pgbouncer:0.7.0
+          image: pgbaton/pgbouncer:0.8.0
           env:
             - { name: PGBOUNCER_USERS, value: "app pgbaton pgbaton_monitor" }
           ports:

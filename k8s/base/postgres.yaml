@@ -120,7 +120,7 @@ spec:
       terminationGracePeriodSeconds: 300
       containers:
         - name: postgres
-          image: pgbaton/postgres:0.7.0
+          image: pgbaton/postgres:0.8.0
           envFrom:
             - configMapRef: { name: services }
           env:
@@ -156,7 +156,7 @@ spec:
             - { name: tmp, mountPath: /tmp }
         # pgBackRest's TLS server, through which the backup-scheduler reads the data directory.
         - name: pgbackrest
-          image: pgbaton/postgres:0.7.0
+          image: pgbaton/postgres:0.8.0
           command: [tini, --, pgbaton-reload, /run/secrets/tls, /etc/pgbackrest, --, pgbackrest, server]
           env:
             # With the address *, pgBackRest listens only on IPv4.

@@ -30,7 +30,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: backup-scheduler
-          image: pgbaton/pgbaton:0.7.0
+          image: pgbaton/pgbaton:0.8.0
           args: [backup-scheduler]
           envFrom:
             - configMapRef: { name: services }

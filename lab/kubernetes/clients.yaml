@@ -25,7 +25,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: clients
-          image: pgbaton/postgres:0.7.0
+          image: pgbaton/postgres:0.8.0
           env:
             - { name: NODE, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
             - { name: PGPASSWORD, valueFrom: { secretKeyRef: { name: orders-app, key: password } } }

@@ -41,7 +41,7 @@ spec:
                 mismatchLabelKeys: [pgbaton.io/vantage]
       containers:
         - name: health-monitor
-          image: pgbaton/pgbaton:0.7.0
+          image: pgbaton/pgbaton:0.8.0
           args: [health-monitor]
           envFrom:
             - configMapRef: { name: services }

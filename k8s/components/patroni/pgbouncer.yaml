@@ -15,7 +15,7 @@ spec:
         # A sidecar container: it stops only after the pod's PgBouncer has stopped.
         - name: pgpool
           restartPolicy: Always
-          image: pgbaton/pgpool:0.7.0
+          image: pgbaton/pgpool:0.8.0
           ports:
             - { name: pgpool, containerPort: 9999 }
             - { name: pcp, containerPort: 9898 }

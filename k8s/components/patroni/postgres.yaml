@@ -7,7 +7,7 @@ spec:
     spec:
       containers:
         - name: postgres
-          image: pgbaton/patroni:0.7.0
+          image: pgbaton/patroni:0.8.0
           command:
             - tini
             - --

@@ -40,7 +40,7 @@ spec:
             matchLabels: { app.kubernetes.io/name: postgres-reader }
       containers:
         - name: postgres
-          image: pgbaton/postgres:0.7.0
+          image: pgbaton/postgres:0.8.0
           command: [tini, --, pgbaton-reader]
           env:
             - { name: POSTGRES, value: "3" }

@@ -30,7 +30,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: kafka
-          image: pgbaton/kafka:0.7.0
+          image: pgbaton/kafka:0.8.0
           env:
             - { name: KAFKA_ADVERTISED, value: "kafka:9092" }
           ports:
