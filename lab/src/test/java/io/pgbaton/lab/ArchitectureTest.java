@@ -43,6 +43,9 @@ class ArchitectureTest {
                     .allMatch(
                             service -> Files.isDirectory(Path.of("..", service, "target/classes")));
 
+    private static final String PLANS =
+            "io\\.pgbaton\\.operations\\.(adoption\\.AdoptionPlan|apply\\.(RemovedNodes|AddressChanges|OtherClusters)).*";
+
     /** Provides the class directories of the modules that have been compiled. */
     static final class Modules implements LocationProvider {
 
@@ -65,18 +68,24 @@ class ArchitectureTest {
     static final ArchRule shouldHaveNoCirclesOfSubjects =
             slices().matching("io.pgbaton.(*).(*)..").should().beFreeOfCycles();
 
+    /** The plans of adoptions and the checks of cluster files are decision logic too. */
+    @ArchTest
+    static final ArchRule shouldDecideWithoutIo =
+            classes()
+                    .that()
+                    .resideInAPackage("..domain..")
+                    .or()
+                    .haveNameMatching(PLANS)
+                    .should(new NoInputOutput());
+
     /** Values stored in etcd may use Jackson's annotations, which only describe their JSON form. */
     @ArchTest
-    static final ArchRule shouldKeepValuesPure =
-            pure("io.pgbaton.cluster.domain..", "com.fasterxml.jackson.annotation..");
+    static final ArchRule shouldKeepValuesIndependent =
+            dependsOnlyOn("io.pgbaton.cluster.domain..", "com.fasterxml.jackson.annotation..");
 
-    /**
-     * The coordinator's decision logic accesses the clock and does I/O only through small
-     * interfaces.
-     */
     @ArchTest
     static final ArchRule shouldJudgeFromRecordsAlone =
-            pure(
+            dependsOnlyOn(
                     "io.pgbaton.coordinator.domain..",
                     "io.pgbaton.events..",
                     "io.pgbaton.cluster.domain..",
@@ -84,8 +93,8 @@ class ArchitectureTest {
                     "io.pgbaton.operations.readiness..");
 
     @ArchTest
-    static final ArchRule shouldPlanProbesWithoutIo =
-            pure(
+    static final ArchRule shouldLimitTheDependenciesOfProbePlans =
+            dependsOnlyOn(
                     "io.pgbaton.monitor.domain..",
                     "io.pgbaton.events..",
                     "io.pgbaton.cluster.access..",
@@ -95,23 +104,23 @@ class ArchitectureTest {
                     "io.pgbaton.connect.node..");
 
     @ArchTest
-    static final ArchRule shouldPlanPoolsWithoutIo =
-            pure(
+    static final ArchRule shouldLimitTheDependenciesOfPoolPlans =
+            dependsOnlyOn(
                     "io.pgbaton.pools.domain..",
                     "io.pgbaton.cluster.access..",
                     "io.pgbaton.cluster.domain..",
                     "io.pgbaton.cluster.spec..");
 
     @ArchTest
-    static final ArchRule shouldPlanBackupsWithoutIo =
-            pure(
+    static final ArchRule shouldLimitTheDependenciesOfBackupPlans =
+            dependsOnlyOn(
                     "io.pgbaton.scheduler.domain..",
                     "io.pgbaton.cluster.domain..",
                     "io.pgbaton.cluster.spec..");
 
     @ArchTest
-    static final ArchRule shouldWordWhatIsShownWithoutIo =
-            pure(
+    static final ArchRule shouldLimitTheDependenciesOfNotifications =
+            dependsOnlyOn(
                     "io.pgbaton.gateway.domain..",
                     "io.pgbaton.events..",
                     "io.pgbaton.cluster.domain..",
@@ -120,11 +129,10 @@ class ArchitectureTest {
                     "io.pgbaton.operations.status..");
 
     @ArchTest
-    static final ArchRule shouldObjectToClusterFilesAndAdoptionsWithoutIo =
+    static final ArchRule shouldLimitTheDependenciesOfAdoptionPlans =
             classes()
                     .that()
-                    .haveNameMatching(
-                            "io\\.pgbaton\\.operations\\.(adoption\\.AdoptionPlan|apply\\.(RemovedNodes|AddressChanges|OtherClusters)).*")
+                    .haveNameMatching(PLANS)
                     .should()
                     .onlyDependOnClassesThat()
                     .resideInAnyPackage(
@@ -347,9 +355,9 @@ class ArchitectureTest {
 
     /**
      * Returns a rule for a package of decision logic: {@code home} may depend only on itself, on
-     * {@code others}, and on basic JDK packages, so that it does not block or do I/O.
+     * {@code others}, and on basic JDK packages.
      */
-    private static ArchRule pure(String home, String... others) {
+    private static ArchRule dependsOnlyOn(String home, String... others) {
         return classes()
                 .that()
                 .resideInAPackage(home)
@@ -361,9 +369,7 @@ class ArchitectureTest {
                                                 home,
                                                 "java.lang..",
                                                 "java.math..",
-                                                "java.net..",
                                                 "java.nio.charset..",
-                                                "java.nio.file..",
                                                 "java.text..",
                                                 "java.time..",
                                                 "java.util..",
