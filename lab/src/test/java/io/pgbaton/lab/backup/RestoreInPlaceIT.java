@@ -41,6 +41,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * PgBouncer.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-backup")
 class RestoreInPlaceIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -149,7 +150,6 @@ class RestoreInPlaceIT {
 
     /** A restore that is stuck on an unreachable repository can be canceled without losing data. */
     @Test
-    @Tag("long-backup")
     @Order(3)
     void shouldContinueUnchangedIfTheRestoreIsCanceled() {
         // Given
@@ -180,7 +180,6 @@ class RestoreInPlaceIT {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(4)
     void shouldRecoverCommitsDiscardedByARestoreThatWentBackTooFar() {
         // Given
@@ -198,13 +197,10 @@ class RestoreInPlaceIT {
      * during the drop, the database has all its files, but is already marked as invalid.
      */
     @Test
-    @Tag("long-backup")
     @Order(5)
     void shouldRestoreADatabaseIfAnotherSessionCommitsWhileItIsDropped() throws SQLException {
         // Given
-        await().atMost(TIMEOUT)
-                .ignoreExceptions()
-                .until(() -> backup().contains("in the repository"));
+        awaitBackup();
         PostgresServer primary = LAB.lab().node(LAB.topology().primary());
         primary.asSuperuser("create database stock");
         primary.asSuperuser("create table sacrificed ()");
@@ -241,7 +237,6 @@ class RestoreInPlaceIT {
      * Simulates a disaster: etcd is empty, two hosts have lost their data, and the third is down.
      */
     @Test
-    @Tag("long-backup")
     @Order(6)
     void shouldRestoreTheClusterAfterATotalLoss() {
         // Given
@@ -249,10 +244,7 @@ class RestoreInPlaceIT {
         orders().create();
         orders().commit("last");
         List<String> had = orders().live();
-        // Retries, because a backup starts automatically after a restore and may still be running.
-        await().atMost(TIMEOUT)
-                .ignoreExceptions()
-                .until(() -> backup().contains("in the repository"));
+        awaitBackup();
         String old = LAB.topology().primary();
         List<String> others = new ArrayList<>(List.of("pg1", "pg2", "pg3"));
         others.forEach(lab::kill);
@@ -274,15 +266,12 @@ class RestoreInPlaceIT {
 
     /** The new database is on timeline 1, which also has the repository's oldest backup. */
     @Test
-    @Tag("long-backup")
     @Order(7)
     void shouldRestoreTheNewestTimelineOverAnAdoptedEmptyDatabase() {
         // Given
         Lab lab = LAB.lab();
         lab.nodes().forEach(node -> lab.start(node.name()));
-        await().atMost(TIMEOUT)
-                .ignoreExceptions()
-                .until(() -> backup().contains("in the repository"));
+        awaitBackup();
         String newest = BackupScenarios.backups(lab).getLast();
         LabAdoption.cli(lab, "switchover");
         orders().commit("newest");
@@ -305,7 +294,6 @@ class RestoreInPlaceIT {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(8)
     void shouldRestoreToANamedPoint() {
         // Given
@@ -377,6 +365,13 @@ class RestoreInPlaceIT {
         command.addAll(List.of(more));
         command.addAll(List.of("--confirm", LabClusterFile.CLUSTER));
         return LabAdoption.cli(LAB.lab(), command.toArray(String[]::new));
+    }
+
+    /** Retries, because a backup starts automatically after a restore and may still be running. */
+    private static void awaitBackup() {
+        await().atMost(TIMEOUT)
+                .ignoreException(LabFailure.class)
+                .untilAsserted(() -> assertThat(backup()).contains("in the repository"));
     }
 
     private static String backup() {

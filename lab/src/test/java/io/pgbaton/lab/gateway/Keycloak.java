@@ -100,7 +100,7 @@ final class Keycloak implements AutoCloseable {
         process = start.start();
         try {
             await().atMost(Duration.ofMinutes(5))
-                    .ignoreExceptions()
+                    .ignoreExceptionsInstanceOf(IOException.class)
                     .failFast(() -> !process.isAlive())
                     .until(() -> !accessToken("pgbaton", "ann").isEmpty());
         } catch (RuntimeException e) {

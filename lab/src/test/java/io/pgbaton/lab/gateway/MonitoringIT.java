@@ -93,7 +93,7 @@ class MonitoringIT {
      * test.
      */
     @Test
-    @Tag("long-monitoring")
+    @Tag("long-detection")
     void shouldFireEachRuleWhenItsSubjectBreaks() throws Exception {
         // Given
         String rules = Files.readString(FILES.resolve("pgbaton.rules.yml"));
@@ -194,7 +194,9 @@ class MonitoringIT {
                                 "--web.listen-address=" + ALERTMANAGER)
                         .start();
         try {
-            await().atMost(TIMEOUT).ignoreExceptions().until(() -> alerts().isArray());
+            await().atMost(TIMEOUT)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> alerts().isArray());
 
             // When
             LabAdoption.cli(LAB.lab(), "apply", "-f", receiver());

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests forced failovers on real servers: the automatic failover is refused, and an operator
  * requests one.
  */
-@Tag("core")
 class OrderedFailoverIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -102,7 +100,7 @@ class OrderedFailoverIT {
         lab.kill(missing);
         lab.kill(before.primary());
         await().atMost(TIMEOUT)
-                .ignoreExceptions()
+                .ignoreException(LabFailure.class)
                 .untilAsserted(() ->
                         assertThat(order("--dry-run"))
                                 .contains("MISSING voter", "a forced failover is possible"));

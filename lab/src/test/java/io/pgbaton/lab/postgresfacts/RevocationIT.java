@@ -138,8 +138,11 @@ class RevocationIT {
             assertThat(standby.isTrue(DRAINED)).isTrue();
             assertThat(standby.pauseState()).isEqualTo("pause requested");
         }
+        // The query fails if recovery ends between its two function calls.
         await().atMost(FactsLab.TIMEOUT)
-                .ignoreExceptions()
+                .ignoreExceptionsMatching(e ->
+                        e.getCause() instanceof SQLException cause
+                                && "55000".equals(cause.getSQLState()))
                 .until(() -> {
                     looks.add(standby.pauseState());
                     return looks.getLast() == null;

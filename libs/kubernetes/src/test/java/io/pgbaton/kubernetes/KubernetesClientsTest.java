@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.vertx.core.Vertx;
@@ -72,7 +73,7 @@ class KubernetesClientsTest {
     /** The test's short read timeout can end the first requests of a JVM that is short of CPU. */
     private SharedIndexInformer<Pod> start(KubernetesClient client) {
         return await().atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
+                .ignoreException(KubernetesClientException.class)
                 .until(
                         () -> {
                             listings.set(0);
