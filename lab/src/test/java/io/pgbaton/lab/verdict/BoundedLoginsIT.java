@@ -9,15 +9,23 @@ import io.pgbaton.events.EventCodec;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabPlan.Extra;
 import io.pgbaton.lab.chaos.fault.Starvation;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.Commands;
-import io.pgbaton.lab.server.Endpoints;
+import io.pgbaton.lab.server.Certificates;
+import io.pgbaton.lab.server.Secrets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +36,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests that pgbaton's logins do not prolong the overload of a node. */
-@Tag("long-monitoring")
+/** Tests that pgbaton's logins do not prolong the overload of a node. TLS makes them slowest. */
+@Tag("long-detection")
 class BoundedLoginsIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -43,12 +51,23 @@ class BoundedLoginsIT {
 
     private static Lab lab;
     private static EtcdJsonClient etcd;
+    private static HttpClient http;
 
     private Topology before;
 
     @BeforeAll
     static void startLab() {
-        lab = Lab.builder().withoutPools(3).coordinators(2).start();
+        lab =
+                Lab.builder()
+                        .withoutPools(3)
+                        .coordinators(2)
+                        .with(Extra.TLS)
+                        .with(Extra.TLS_TO_NODES)
+                        .start();
+        http =
+                HttpClient.newBuilder()
+                        .sslContext(lab.certificates().files(Certificates.COMMAND).context())
+                        .build();
         etcd = new EtcdJsonClient(lab);
         LabAdoption.adopt(lab, "0s");
     }
@@ -56,6 +75,7 @@ class BoundedLoginsIT {
     @AfterAll
     static void stopLab() {
         lab.close();
+        http.close();
     }
 
     @BeforeEach
@@ -80,7 +100,7 @@ class BoundedLoginsIT {
         }
     }
 
-    /** At this throttle a probe takes up to 2 s, and a login takes several periods. */
+    /** At this throttle a probe takes up to 2 s, and a login with TLS takes several periods. */
     @Test
     void shouldSeeAStarvedNodeAgainAfterItWasFrozen() {
         // Given
@@ -158,13 +178,18 @@ class BoundedLoginsIT {
     }
 
     /** Returns each monitor's latest observation of a node. */
-    private static List<NodeObserved> observations(String node) throws IOException {
+    private static List<NodeObserved> observations(String node)
+            throws IOException, InterruptedException {
+        String token = Files.readString(new Secrets(lab.run()).tokenFile()).strip();
         List<NodeObserved> all = new ArrayList<>();
         for (String monitor : List.of("127.0.0.51", "127.0.0.52", "127.0.0.53")) {
-            String body =
-                    Endpoints.get(new InetSocketAddress(monitor, 8081), "/observations")
-                            .orElseThrow(AssertionError::new);
-            for (var seen : EventCodec.json().readTree(body).get("nodes")) {
+            HttpRequest request =
+                    HttpRequest.newBuilder(URI.create("https://" + monitor + ":8081/observations"))
+                            .header("Authorization", "Bearer " + token)
+                            .build();
+            HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
+            assertThat(response.statusCode()).isEqualTo(200);
+            for (var seen : EventCodec.json().readTree(response.body()).get("nodes")) {
                 all.add(EventCodec.json().treeToValue(seen, NodeObserved.class));
             }
         }
