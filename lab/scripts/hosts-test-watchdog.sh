@@ -1,4 +1,4 @@
-# The cases of hosts-test.sh for pgpool-II's watchdog.
+# The case of hosts-test.sh for pgpool-II's watchdog.
 # shellcheck shell=bash
 
 shared=10.77.0.10
@@ -92,9 +92,8 @@ make_watchdog() {
     await "the watchdog is healthy" watchdog_whole
 }
 
-case_watchdog() {
+lose_primary_and_leader() {
     local old leader
-    make_watchdog
     write_through_address
     old=$(primary db1)
     step "powering off the primary's host $old; the watchdog leader is $(holders)"
@@ -111,7 +110,7 @@ case_watchdog() {
     [[ -z $(cut -d ' ' -f 1 "$hosts/acknowledged" | sort | comm -23 - "$hosts/written") ]] || fail "an acknowledged write was lost"
 }
 
-case_watchdog-upkeep() {
+case_watchdog() {
     step "checking that incomplete watchdog settings are rejected"
     refused 'an address' --extra-vars pgbaton_shared_address=
     refused 'pgbaton_pgpool: true' --extra-vars '{"pgbaton_pgpool": false}'
@@ -122,10 +121,11 @@ case_watchdog-upkeep() {
     step "running the playbook again, which must change nothing"
     playbook site --extra-vars "$watchdog"
     unchanged
+    lose_primary_and_leader
     step "removing pgbaton and the watchdog"
     playbook remove
     [[ -z $(holders) ]] || fail "the shared address is still assigned to $(holders)"
     pgbaton hosts run ansible all --module-name=shell \
         --args='! ss -Hlntu | grep -E ":(9000|9694) " && ! grep -r arping /etc/sudoers.d' >"$log" 2>&1 </dev/null || fail "the watchdog's ports or sudo rule were not removed"
-    await "PgBouncer accepts a write" sql 'insert into written default values'
+    await "PgBouncer accepts a write" sql 'insert into written (id) values (0)'
 }

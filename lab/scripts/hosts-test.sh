@@ -135,14 +135,11 @@ case_upkeep() {
     end_load
 }
 
-case_patroni() {
-    local engine='{"pgbaton_engine": "patroni"}'
-    make_cluster --extra-vars "$engine"
-    [[ $(sql 'show max_slot_wal_keep_size') != -1 ]] || fail "Patroni does not limit the WAL that a replication slot retains"
+upgrade_under_patroni() {
     begin_load 6432
     step "upgrading the packages while clients write"
     pgbaton hosts newer
-    playbook upgrade --extra-vars "$engine"
+    playbook upgrade --extra-vars pgbaton_engine=patroni
     end_load
     step "checking that every server runs the upgraded PostgreSQL"
     pgbaton hosts run ansible all --module-name=shell \
@@ -167,9 +164,11 @@ migrate() {
 
 two_standbys() { (($(sql "select count(*) from pg_stat_replication where application_name like 'db_'") == 2)); }
 
-case_migration() {
+case_patroni() {
     local few='{"pgbaton_backups": {}, "pgbaton_shared_address": "", "pgbaton_kafka_hosts": []}'
     make_cluster --extra-vars pgbaton_engine=patroni
+    [[ $(sql 'show max_slot_wal_keep_size') != -1 ]] || fail "Patroni does not limit the WAL that a replication slot retains"
+    upgrade_under_patroni
     migrate streaming
     step "switching over, after which PostgreSQL's own unit must restart the old primary as a standby"
     await "a switchover succeeds" pgbaton hosts sh db1 pgbaton switchover
