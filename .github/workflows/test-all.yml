@@ -25,7 +25,7 @@ jobs:
     env:
       SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
     steps:
-      # The tests of the rolling upgrades build earlier versions.
+      # The tests of the rolling upgrade build the previous release.
       - uses: actions/checkout@v5
         with: { persist-credentials: false, fetch-depth: 0 }
       - uses: actions/setup-java@v5

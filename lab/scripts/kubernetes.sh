@@ -1,23 +1,23 @@
 # Starts a Kubernetes cluster of three nodes with pgbaton's images, for the tests and the demo.
 # shellcheck shell=bash
 
+# shellcheck source=previous-release.sh
+. "$here/lab/scripts/previous-release.sh"
+
 kube=$here/lab/kubernetes/kube
 earlier_images=()
-earlier_clone=$here/target/upgrade/chart
 
 # The tests run in the toolbox, which can see the checkout but not this machine's /var. They use nsenter to control the hosts.
 PGBATON_TEST_KUBE=$(printf '%s\n' nsenter "--mount=/proc/$$/ns/mnt" env "PGBATON_CACHE=$(realpath -m "$cache")" "$kube")
 PGBATON_TEST_IMAGE=pgbaton/etcd:$(image_tag)
-export PGBATON_TEST_KUBE PGBATON_TEST_IMAGE PGBATON_TEST_EARLIER_CHART=$earlier_clone/k8s/chart
+export PGBATON_TEST_KUBE PGBATON_TEST_IMAGE PGBATON_TEST_EARLIER_CHART=$previous_clone/k8s/chart
 export PGBATON_TEST_KUBECONFIG=$here/target/kubernetes/kubeconfig PGBATON_TEST_KUBECTL=$here/target/kubernetes/kubectl
 
-# build_earlier_images COMMIT: builds the images of an earlier version, for the test of the upgrade.
+# Builds the images of the previous release, for the test of the upgrade.
 build_earlier_images() {
-    rm -rf -- "$earlier_clone"
-    git clone --quiet --no-checkout "$here" "$earlier_clone"
-    git -C "$earlier_clone" checkout --quiet --detach "$(git -C "$here" rev-parse "$1")"
-    env -u PGBATON_TEST_KUBECONFIG "$earlier_clone/pgbaton" images
-    earlier_images=("$earlier_clone/target/images/pgbaton-images.tar")
+    clone_previous_release
+    env -u PGBATON_TEST_KUBECONFIG "$previous_clone/pgbaton" images
+    earlier_images=("$previous_clone/target/images/pgbaton-images.tar")
 }
 
 # start_kubernetes ARCHIVE...: starts the cluster, and imports these images. "$kube down" removes it.

@@ -1,14 +1,17 @@
 #!/usr/bin/env bash
-# upgrade-test.sh CHECKOUT [COMMIT]: tests a rolling upgrade of pgbaton. The services of an older commit manage a cluster, and are replaced
+# upgrade-test.sh CHECKOUT: tests a rolling upgrade of pgbaton. The services of the previous release manage a cluster, and are replaced
 # one by one with this checkout's while a client writes. The primary changes while both versions are running, and again at the end. No
 # acknowledged write may be lost.
 set -euo pipefail
-here=$1 commit=${2:-89ba683}
+here=$1
 # shellcheck source=lab/scripts/common.sh
 . "$here/lab/scripts/common.sh"
+# shellcheck source=lab/scripts/previous-release.sh
+. "$here/lab/scripts/previous-release.sh"
 results=$here/target/upgrade
-# Clone the older version inside this checkout, so that the user postgres can read it too.
-before=$results/$commit
+before=$previous_clone
+# The new programs are copied into that clone, because its toolbox may not see the rest of this checkout.
+after=$before/target/after
 
 older() { "$before/pgbaton" "$@"; }
 step() { say "upgrade: $1"; }
@@ -20,12 +23,12 @@ stop_client() { pkill --pgroup 0 -f 'insert into written values' || :; }
 end() {
     stop_client
     older lab down >/dev/null 2>&1 || :
-    pkill --pgroup 0 -f "$before/after/" || :
+    pkill --pgroup 0 -f "$after/" || :
 }
 
 # Runs this checkout's pgbaton command in the older version's lab.
 newer() {
-    older toolbox java --sun-misc-unsafe-memory-access=allow -cp "$before/after/cli/*:$before/after/cli/lib/*" io.pgbaton.cli.Main --etcd="$etcd" "$@"
+    older toolbox java --sun-misc-unsafe-memory-access=allow -cp "$after/cli/*:$after/cli/lib/*" io.pgbaton.cli.Main --etcd="$etcd" "$@"
 }
 
 # replace INSTANCE: stops a service cleanly, and starts this checkout's version of it with the same settings.
@@ -35,7 +38,7 @@ replace() {
     # A process of the same lab, whose namespaces the new service joins.
     neighbor=$(pgrep --ns "$pid" --nslist net -x -n etcd)
     while IFS= read -r -d '' word; do
-        [[ $word == *aot* || $word == *cds* || $word == -XX:AOT* ]] || words+=("$(sed -E "s|$before/([a-z-]+)/target/quarkus-app|$before/after/\1|" <<<"$word")")
+        [[ $word == *aot* || $word == *cds* || $word == -XX:AOT* ]] || words+=("$(sed -E "s|$before/([a-z-]+)/target/quarkus-app|$after/\1|" <<<"$word")")
     done <"/proc/$pid/cmdline"
     : >"$log"
     kill "$pid"
@@ -79,18 +82,15 @@ switch_over() {
 primary() { newer status --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["topology"]["primary"])'; }
 
 mkdir -p "$results"
-step "building $commit"
-[[ -d $before ]] || git clone --quiet "$here" "$before"
-git -C "$before" checkout --quiet "$commit"
-[[ -d $before/cli/target/lib ]] || older mvn -q -Dquick package
-rm -rf "$before/after"
-mkdir -p "$before/after/cli"
-for module in health-monitor failover-coordinator pool-configurator; do cp -r "$here/$module/target/quarkus-app" "$before/after/$module"; done
-cp -r "$here"/cli/target/pgbaton-cli-*.jar "$here/cli/target/lib" "$before/after/cli/"
+clone_previous_release
+rm -rf "$after"
+mkdir -p "$after/cli"
+for module in health-monitor failover-coordinator pool-configurator; do cp -r "$here/$module/target/quarkus-app" "$after/$module"; done
+cp -r "$here"/cli/target/pgbaton-cli-*.jar "$here/cli/target/lib" "$after/cli/"
 
-step "starting the lab of $commit"
+step "building and starting the lab of $previous_release"
 trap end EXIT
-older lab up >"$results/lab.log" 2>&1 || fail "the lab of $commit did not start: $(tail -n 5 "$results/lab.log")"
+older lab up >"$results/lab.log" 2>&1 || fail "the lab of $previous_release did not start: $(tail -n 5 "$results/lab.log")"
 connection=$(sed -n 's/.*toolbox psql "\(.*\)"$/\1/p' "$results/lab.log")
 connection=${connection/\$(cat */$(cat "$(sed -n 's/.*(cat \(.*\)).*/\1/p' <<<"$connection")")}
 etcd=$(tr '\0' '\n' <"/proc/$(service coordinator-1)/cmdline" | sed -n 's/^-Dpgbaton.etcd.endpoints=//p')
