@@ -18,7 +18,7 @@ defaults:
     shell: bash
 
 jobs:
-  # The static checks and the unit tests, as an ordinary user.
+  # The build as an ordinary user, with all of Error Prone's checks. The other job runs the unit tests.
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
@@ -27,10 +27,10 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: "25", cache: maven }
-      - run: ./mvnw --batch-mode --no-transfer-progress --fail-at-end verify
+      - run: ./mvnw --batch-mode --no-transfer-progress --fail-at-end -Dunits.skip -Dspotless.check.skip verify
       - run: ./pgbaton check --help
 
-  # The standard suite: the tests on real servers, the linters, and the tests of the packages.
+  # The standard suite: the linters, the unit tests, and the short tests on real servers.
   lab:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
@@ -39,7 +39,7 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: "25" }
-      # Helm, other versions of PostgreSQL, an S3 server and the pipeline linters come from conda-forge.
+      # Helm, other versions of PostgreSQL and an S3 server come from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
       - run: sudo --set-home env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
