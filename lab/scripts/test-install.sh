@@ -17,14 +17,14 @@ install_for() {
     case $1 in
     lab)
         ensure_test_packages
-        ensure_pipeline_tools && ensure_s3_server && ensure_helm && ensure_api_server || without_conda
+        ensure_s3_server && ensure_helm && ensure_api_server || without_conda
         # Only "pgbaton check" supports 14.
         for version in 14 15 16 18; do require_postgres $version; done
         ;;
     versions)
         require_postgres 19
         ;;
-    access)
+    gateway)
         [[ -s $here/lab/target/keycloak.tar.gz ]] || (cd -- "$here" && ./mvnw --batch-mode --quiet -pl lab -Pkeycloak dependency:copy@keycloak)
         ;;
     release)

@@ -17,18 +17,23 @@ maven() {
 
 unit_format() { maven spotless:check; }
 
-unit_unit-tests() { maven --threads 2 --fail-at-end test; }
+unit_unit-tests() { maven --threads 2 --fail-at-end '-Dgroups=!slow' test; }
+
+unit_slow-unit-tests() { maven --fail-at-end -Dgroups=slow test; }
 
 unit_shellcheck() {
-    local shellcheck=(./pgbaton toolbox shellcheck)
+    local program=shellcheck where=(./pgbaton toolbox)
     if [[ $PGBATON_TEST_MODE != toolbox ]]; then
         choose_unprivileged_home
         ensure_unpacked shellcheck shellcheck
-        shellcheck=("$unpacked/usr/bin/shellcheck")
+        program=$unpacked/usr/bin/shellcheck where=()
     fi
     # SC2034 and SC2154 are excluded because the entry script's files share variables, which ShellCheck cannot see in a single file.
-    "${shellcheck[@]}" --severity=warning --exclude=SC2034,SC2154 --external-sources --source-path=SCRIPTDIR \
-        pgbaton .ci/run lab/scripts/*.sh lab/scripts/netns/bin/java release/{,etcd/}*.sh release/images/* lab/kubernetes/{kube,*.sh,drivers/run} \
+    local shellcheck=("$program" --severity=warning "--exclude=SC2034,SC2154")
+    # These files are checked one at a time. ShellCheck would otherwise analyze all of them again for each script that loads all.sh.
+    printf '%s\n' pgbaton lab/scripts/*.sh lab/kubernetes/{kube,*.sh} | "${where[@]}" xargs --max-args=1 "${shellcheck[@]}"
+    "${where[@]}" "${shellcheck[@]}" --external-sources --source-path=SCRIPTDIR \
+        .ci/run lab/scripts/netns/bin/java release/{,etcd/}*.sh release/images/* lab/kubernetes/drivers/run \
         k8s/make-secrets k8s/images/* pipelines/{common.sh,get-command,check,apply,wait,measure,approved} ansible/roles/*/files/*.sh \
         packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
         share/pgbaton-archive
@@ -71,7 +76,7 @@ unit_import() {
 
 unit_hosts() { ./pgbaton hosts test "$1"; }
 
-unit_rolling-upgrade() { lab/scripts/upgrade-test.sh "$here" "$1"; }
+unit_rolling-upgrade() { lab/scripts/upgrade-test.sh "$here"; }
 
 unit_mutation() { maven -Pmutation -pl libs/cluster,libs/operations,libs/node,failover-coordinator -am test; }
 
@@ -110,7 +115,7 @@ start_environment() {
         # An interrupted run has left its cluster.
         stop_environment
         is_from_this_run target/images/test-images.tar || ./pgbaton images --with-test-images
-        if [[ $environment == chart_upgrade ]]; then build_earlier_images "${PGBATON_TEST_EARLIER:-0291604c}"; fi
+        if [[ $environment == chart_upgrade ]]; then build_earlier_images; fi
         start_kubernetes "${earlier_images[@]}" target/images/{pgbaton,test}-images.tar
         touch target/kubernetes/started
         ;;

@@ -14,13 +14,13 @@ parse_arguments() {
     local limit=${PGBATON_TEST_MINUTES:+${PGBATON_TEST_MINUTES}m} option value
     selection=core operands=() options=() results=$cache/test-results
     if [[ ${1--} != -* ]]; then selection=$1 && shift; fi
-    [[ $selection =~ ^(core|standard|all|changed|kubernetes|native|only)$ ]] || refuse "there is no suite '$selection'."
+    [[ $selection =~ ^(core|standard|all|subject|kubernetes|native|only)$ ]] || refuse "there is no suite '$selection'."
     while (($#)); do
         option=$1 value=''
         shift
         case $option in
         --*=*) value=${option#*=} option=${option%%=*} ;;
-        --shard | --time-limit | --results | --from) (($#)) && value=$1 && shift || refuse "$option needs a value." ;;
+        --shard | --time-limit | --results) (($#)) && value=$1 && shift || refuse "$option needs a value." ;;
         esac
         case $option${value:+=} in
         --resume | --list | --report | --save-durations) options+=("$option") ;;
@@ -31,7 +31,6 @@ parse_arguments() {
             ;;
         --time-limit=) limit=$value ;;
         --results=) results=$(realpath -m -- "$value") ;;
-        --from=) earlier=$value ;;
         -*) refuse "unknown option or missing value: $option${value:+=$value}" ;;
         *) operands+=("$option") ;;
         esac
@@ -48,16 +47,10 @@ set_deadline() {
 
 # Replaces the user's operands with those of the program.
 resolve_operands() {
-    [[ -z ${earlier-} || $selection:${#operands[@]} == kubernetes:0 ]] || refuse "--from applies only to 'test kubernetes', without names of tests."
     case $selection:${#operands[@]} in
-    changed:[01]) list_changed_files "${operands[0]-}" ;;
-    kubernetes:0)
-        [[ -n ${earlier-} ]] || return 0
-        git -C "$here" cat-file -e "$earlier:k8s/chart" 2>/dev/null || refuse "--from $earlier: this is not a commit that has the Helm chart." "Name one from 0291604c on."
-        # A result for another commit must not count for the default one, nor the reverse.
-        selection=only operands=(ChartUpgradeTest) results=$results/from-${earlier//[^A-Za-z0-9.]/-}
-        export PGBATON_TEST_EARLIER=$earlier
-        ;;
+    subject:0) [[ " ${options[*]} " == *' --list '* ]] || refuse "'test subject' needs the names of subjects." "List them: ./pgbaton test subject --list" ;;
+    subject:*) check_subjects ;;
+    kubernetes:0) ;;
     only:0) refuse "'test only' needs the names of tests." "List them: ./pgbaton test all --list" ;;
     only:* | kubernetes:*) selection=only && IFS=', ' read -ra operands <<<"${operands[*]}" ;;
     *:0) ;;
@@ -65,16 +58,12 @@ resolve_operands() {
     esac
 }
 
-# list_changed_files [BASE]: sets $operands to the files that differ between that commit and the working tree, including new files.
-list_changed_files() {
-    local base=$1
-    git -C "$here" rev-parse --git-dir >/dev/null || refuse "'test changed' needs git and a clone that it can read."
-    [[ -n $base ]] || base=$(git -C "$here" merge-base HEAD '@{upstream}' 2>/dev/null) ||
-        refuse "this branch has no upstream to compare with." "Name the commit before your first change: ./pgbaton test changed COMMIT"
-    git -C "$here" rev-parse --quiet --verify "$base^{commit}" >/dev/null ||
-        refuse "'$base' is not a commit of this clone." "Name the commit before your first change. A shallow clone needs 'git fetch --unshallow'."
-    mapfile -d '' -t operands < <(git -C "$here" diff -z --name-only --no-renames "$base" -- && git -C "$here" ls-files -z --others --exclude-standard)
-    wait $!
+check_subjects() {
+    local name subjects
+    subjects=$(awk '!/^#/ { print $1 }' "$here/lab/test-subjects.txt")
+    for name in "${operands[@]}"; do
+        grep -qxF -- "$name" <<<"$subjects" || refuse "there is no subject '$name'." "The subjects are: ${subjects//$'\n'/ }"
+    done
 }
 
 # Sets $executables to the native executables of the services, and keeps their results apart from those of the JVMs.

@@ -63,7 +63,8 @@ all --shard:--shard needs a value
 all --time-limit 50:the time limit '50' is not a duration|such as 50m
 all --resum:unknown option or missing value: --resum
 standard FailoverIT:unexpected argument 'FailoverIT'
-changed no-such-commit:'no-such-commit' is not a commit
+subject:needs the names of subjects|subject --list
+subject backup failovr:there is no subject 'failovr'|The subjects are: backup
 only:needs the names of tests|--list
 CASES
 

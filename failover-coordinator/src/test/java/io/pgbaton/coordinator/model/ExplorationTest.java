@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that no acknowledged commit is lost, by a breadth-first search of every order of events in
  * small configurations ({@link SearchConfiguration}), as far as {@link ModelDepth} says.
  */
+@Tag("slow")
 class ExplorationTest {
 
     private static final int STATES = ModelDepth.states(10_000);

@@ -10,12 +10,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Plays long random histories, and reports a failure with its seed. {@code -Dmodel.seed} sets the
  * first seed, and {@code -Dmodel.histories} their number.
  */
+@Tag("slow")
 class HistoriesTest {
 
     private static final long SEED = Long.getLong("model.seed", 20261121L);

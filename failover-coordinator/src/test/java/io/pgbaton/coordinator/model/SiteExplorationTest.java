@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Searches every order of events in a planned site switchover from p and v to x and y. Takes the
  * same options as {@link ExplorationTest}.
  */
+@Tag("slow")
 class SiteExplorationTest {
     private static final int STATES = ModelDepth.states(3_000);
     private static final int P = 0;

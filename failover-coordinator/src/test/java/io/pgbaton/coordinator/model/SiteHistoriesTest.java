@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plays long random histories with two sites. Takes the same options as {@link HistoriesTest}. */
+@Tag("slow")
 class SiteHistoriesTest {
     private static final long SEED = Long.getLong("model.seed", 20261225L);
     private static final int HISTORIES = ModelDepth.histories(60, 2_500);

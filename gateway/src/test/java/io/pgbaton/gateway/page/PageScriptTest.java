@@ -21,12 +21,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks the web page's JavaScript modules with a compiler, for type errors, unknown names, missing
  * returns and unused variables.
  */
+@Tag("slow")
 class PageScriptTest {
 
     private static final Path MODULES = Path.of("src/main/resources/META-INF/resources");

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests recovery after etcd comes back empty or from an old copy. The state on the nodes takes
  * precedence, and clients continue to write.
  */
+@Tag("long-failover")
 class EtcdLostIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -79,7 +80,6 @@ class EtcdLostIT {
     }
 
     @Test
-    @Tag("long-recovery")
     void shouldNotRelyOnAnOldCopyOfEtcd() {
         // Given
         etcd.saveCopy();

@@ -16,7 +16,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -71,7 +70,6 @@ class BackupIT extends BackupScenarios {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(10)
     void shouldRetainTheConfiguredNumberOfBackupsAndWriteNowhereElse() {
         // When
@@ -118,7 +116,6 @@ class BackupIT extends BackupScenarios {
 
     /** A restore must use the second repository when the backups in the first are lost. */
     @Test
-    @Tag("long-backup")
     @Order(30)
     void shouldTakeABackupIntoEachRepositoryAndRestoreFromEither() throws IOException {
         // Given

@@ -53,6 +53,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * fixed order, and each continues from the state that the previous one left.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-backup")
 abstract class BackupScenarios {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -120,7 +121,6 @@ abstract class BackupScenarios {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(25)
     void shouldLetADrillWaitUntilANewPrimaryHasArchivedItsTimeline() {
         // Given
@@ -157,7 +157,6 @@ abstract class BackupScenarios {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(3)
     void shouldNotCountABackupOfDamagedPages() throws Exception {
         // Given
@@ -189,7 +188,6 @@ abstract class BackupScenarios {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(4)
     void shouldPointToTheLastRestorableTimeBeforeAWalGap() throws IOException {
         // Given
@@ -229,7 +227,6 @@ abstract class BackupScenarios {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(5)
     void shouldDetectAWalGapAndTakeANewBackup() {
         // Given
@@ -250,7 +247,6 @@ abstract class BackupScenarios {
 
     /** Deletes all archived WAL, as a bucket's lifecycle rule for old files would. */
     @Test
-    @Tag("long-backup")
     @Order(20)
     void shouldTakeANewBackupIfNoneCanBeRestored() throws IOException {
         // Given
@@ -272,7 +268,6 @@ abstract class BackupScenarios {
 
     /** The newest backup follows the targets, and etcd is down. */
     @Test
-    @Tag("long-backup")
     @Order(26)
     void shouldRestoreToAnLsnATransactionOrANamedPointFromTheClusterFileAlone()
             throws SQLException {
@@ -309,7 +304,6 @@ abstract class BackupScenarios {
      * The playbook and the operator run this command for a cluster that has the same repository.
      */
     @Test
-    @Tag("long-backup")
     @Order(24)
     void shouldNotTakeOverAnArchiveThatIsStillGrowing() {
         // Given
@@ -356,7 +350,6 @@ abstract class BackupScenarios {
 
     /** The scheduler and the command have the heap sizes that the packages give them. */
     @Test
-    @Tag("long-backup")
     @Order(27)
     void shouldWorkWithAMillionArchivedSegments() throws IOException {
         // Given

@@ -27,7 +27,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -85,7 +84,6 @@ class S3IT {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(2)
     void shouldReportARevokedKeyAndCatchUp() {
         // When
@@ -100,7 +98,6 @@ class S3IT {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(3)
     void shouldReportAFullBucketAndCatchUp() {
         // When
@@ -113,7 +110,6 @@ class S3IT {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(4)
     void shouldNotCountABackupWhoseConnectionBroke() {
         // Given
@@ -136,7 +132,6 @@ class S3IT {
     }
 
     @Test
-    @Tag("long-backup")
     @Order(5)
     void shouldNotLeaveAPartialCopyIfTheConnectionBreaks() {
         // Given

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * Injects twelve faults with a fixed seed under load, like {@code ./pgbaton chaos --faults 12
  * --seed 1909}.
  */
-@Tag("long-recovery")
+@Tag("long-failover")
 class ChaosIT {
     private static final long SEED = 1909;
     private static final int FAULTS = 12;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Tests {@code pgbaton check} on two Patroni nodes in strict synchronous mode, whose REST API uses
  * a private CA and requires client certificates.
  */
-@Tag("long-check")
+@Tag("long-patroni")
 class PatroniCheckIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(120);

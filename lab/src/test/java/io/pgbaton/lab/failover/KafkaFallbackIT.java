@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests a decider that cannot poll any health-monitor, and so depends on Kafka. */
-@Tag("long-monitoring")
+@Tag("long-detection")
 class KafkaFallbackIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -37,9 +37,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that the consumers of failover slots receive exactly the rows that the primary has, after
  * each kind of change of primary (I18).
  */
-@Tag("long-recovery")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-failover")
 class LogicalSlotIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * each phase boundary of the journal. A successor must finish the recovery, and a frozen decider
  * must do no harm when it resumes.
  */
+@Tag("long-failover")
 class PhaseBoundaryIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -118,7 +119,6 @@ class PhaseBoundaryIT {
 
     @ParameterizedTest(name = "{1} at {0}")
     @MethodSource("furtherBoundaries")
-    @Tag("long-recovery")
     void shouldEndWithOneSealedPrimaryAndLoseNothingAtTheOtherBoundaries(
             RecoveryPhase phase, ProcessFault fault) {
         failOver(phase, fault);
@@ -149,7 +149,6 @@ class PhaseBoundaryIT {
     }
 
     @Test
-    @Tag("long-recovery")
     void shouldReadoptTheOldPrimaryWhenTheDeciderHangsAtReadopting() {
         takeBack(ProcessFault.FROZEN);
     }

@@ -36,7 +36,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -44,7 +43,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the loss of two of three etcd members: no failover starts, the primary is not demoted, and
  * {@code pgbaton status} reports the lost quorum.
  */
-@Tag("core")
 class QuorumLossIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

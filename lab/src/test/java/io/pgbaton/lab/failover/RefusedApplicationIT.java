@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the alerts for a primary that rejects the application's logins through the pool, while it
  * still accepts pgbaton's own.
  */
-@Tag("long-recovery")
+@Tag("long-failover")
 class RefusedApplicationIT {
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests failovers and switchovers while standbys lag in replay. */
-@Tag("long-recovery")
+@Tag("long-failover")
 class ReplayLagIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -84,7 +84,7 @@ class ReplicationLoginIT {
     }
 
     @Test
-    @Tag("long-recovery")
+    @Tag("long-failover")
     void shouldRefuseASwitchoverThatThePasswordFileDoesNotCover() throws IOException {
         // Given
         String to = VIEW.standbys().getFirst();
@@ -100,7 +100,7 @@ class ReplicationLoginIT {
     }
 
     @Test
-    @Tag("long-recovery")
+    @Tag("long-failover")
     void shouldRefuseASwitchoverToANodeThatAnotherCannotReach() {
         // Given
         String to = VIEW.standbys().getFirst();
@@ -120,7 +120,7 @@ class ReplicationLoginIT {
 
     /** Simulates a cluster that was set up with the grants.sql of an earlier release. */
     @Test
-    @Tag("long-recovery")
+    @Tag("long-failover")
     void shouldReportTheLoginAsUntestedWithoutTheTestFunction() {
         // When
         VIEW.primary()

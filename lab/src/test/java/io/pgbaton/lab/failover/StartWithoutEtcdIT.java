@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests nodes that restart with {@code pgbaton node prepare} while etcd has no quorum. */
-@Tag("long-recovery")
+@Tag("long-failover")
 class StartWithoutEtcdIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

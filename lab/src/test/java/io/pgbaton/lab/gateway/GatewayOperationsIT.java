@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests operations through the gateway on real servers, with the command and in a browser. */
+@Tag("long-gateway")
 class GatewayOperationsIT {
 
     @RegisterExtension static final SharedLab LAB = new SharedLab();

@@ -34,8 +34,8 @@ import org.openqa.selenium.Cookie;
  * Tests logins with Keycloak, and the console's restart, backup, drill and forced failover. The
  * gateways start before the provider.
  */
-@Tag("long-access")
 @EnabledIf(value = "hasKeycloak", disabledReason = "Keycloak is downloaded only with -Pkeycloak")
+@Tag("long-gateway")
 class SingleSignOnIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(120);

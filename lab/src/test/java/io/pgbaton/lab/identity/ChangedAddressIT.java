@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests addresses that start pointing to another server without an {@code apply}, and nodes that
  * really move to a new address.
  */
-@Tag("long-recovery")
+@Tag("long-dns")
 class ChangedAddressIT {
 
     private static final String DOMAIN = ".pgbaton.test";

@@ -6,7 +6,6 @@ import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.load.LoadClient;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that a wrong address in the cluster file neither stops writes nor sends them to a copy of
  * the node.
  */
-@Tag("core")
 class WrongAddressIT {
 
     @RegisterExtension static final SharedLab CLUSTER = new SharedLab();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
  * Upgrades the chart and the images of an earlier version to this one while clients write. {@code
  * ./pgbaton test kubernetes --from COMMIT} builds that version and runs this class.
  */
-@Tag("long-chart-upgrade")
+@Tag("long-rolling-upgrade")
 @Tag("on-earlier-chart")
 class ChartUpgradeTest {
 

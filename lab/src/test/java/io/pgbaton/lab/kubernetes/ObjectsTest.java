@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that every Kustomize overlay builds, and contains no field that is unknown to Kubernetes or
  * has the wrong type.
  */
+@Tag("slow")
 class ObjectsTest {
 
     private static final Map<String, Class<?>> KINDS =
@@ -114,6 +117,8 @@ class ObjectsTest {
             """;
 
     private static final String IMAGE = "/containers/0/image";
+
+    private static final Map<String, String> BUILT = new HashMap<>();
 
     @TempDir private static Path folder;
 
@@ -551,10 +556,11 @@ class ObjectsTest {
         STRICT.treeToValue(object, Objects.requireNonNull(KINDS.get(kind), kind));
     }
 
-    /** Builds an overlay and returns its objects. */
+    /** Returns the objects of an overlay, which is built only once. */
     private static List<JsonNode> built(String overlay) throws IOException {
         String path = folder.resolve("k8s/overlays/" + overlay).toString();
-        return objects(Commands.run("kustomize", "build", path));
+        return objects(
+                BUILT.computeIfAbsent(overlay, _ -> Commands.run("kustomize", "build", path)));
     }
 
     /** Returns the pod specs of an overlay's workloads whose names start with the given prefix. */

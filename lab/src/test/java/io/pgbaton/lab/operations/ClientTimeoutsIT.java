@@ -76,7 +76,7 @@ class ClientTimeoutsIT {
     }
 
     @Test
-    @Tag("long-recovery")
+    @Tag("long-failover")
     void shouldDisconnectAPoolsClientFromASilentPrimaryInMidStatement() throws SQLException {
         // Given
         PostgresServer old = primary();

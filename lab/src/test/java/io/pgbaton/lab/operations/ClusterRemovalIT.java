@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests {@code pgbaton cluster remove}, and the adoption that follows it, on real servers. */
-@Tag("long-recovery")
+@Tag("long-maintenance")
 class ClusterRemovalIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the procedures of docs/operate/nodes.md on real servers while clients write. */
-@Tag("long-recovery")
+@Tag("long-maintenance")
 class NodeProceduresIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests {@code spec.parameters} on real servers. */
+@Tag("long-maintenance")
 class ParametersIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -101,7 +102,6 @@ class ParametersIT {
     }
 
     @Test
-    @Tag("long-recovery")
     void shouldSetAParameterOnceTheDbaHasGrantedIt() {
         // Given
         PostgresServer primary = lab.node(CLUSTER.topology().primary());
@@ -118,7 +118,6 @@ class ParametersIT {
     }
 
     @Test
-    @Tag("long-recovery")
     void shouldRollBackAtTheFirstStandbyAValueThatPreventsTheStart() {
         // Given: the size is valid, but no host has that much memory
         String primary = CLUSTER.topology().primary();
@@ -143,7 +142,6 @@ class ParametersIT {
     }
 
     @Test
-    @Tag("long-recovery")
     void shouldRestartThePrimaryFirstToLowerALimit() {
         // Given: a standby that restarts too early keeps the primary's value
         String primary = CLUSTER.topology().primary();
@@ -171,7 +169,6 @@ class ParametersIT {
     }
 
     @Test
-    @Tag("long-recovery")
     void shouldGiveTheParametersToANodeThatReturns() {
         // Given
         String absent = standby();
@@ -188,7 +185,6 @@ class ParametersIT {
     }
 
     @Test
-    @Tag("long-recovery")
     void shouldNotRaiseALimitOnAPrimaryThatRestartsBeforeItsStandbys() {
         // Given
         String primary = CLUSTER.topology().primary();
@@ -225,7 +221,6 @@ class ParametersIT {
     }
 
     @Test
-    @Tag("long-recovery")
     void shouldNeedNoRestartAfterAChangeIsWithdrawn() {
         // Given
         List<String> started = startTimes();

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the procedure of docs/operate/passwords.md on real servers. */
-@Tag("long-recovery")
 @Tag("reads-manual")
+@Tag("long-maintenance")
 class PasswordRotationIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 

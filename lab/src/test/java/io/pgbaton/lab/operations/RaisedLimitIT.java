@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests a primary that is restarted with a higher limit than its standbys have, after a manual
  * {@code ALTER SYSTEM}.
  */
-@Tag("long-recovery")
+@Tag("long-maintenance")
 class RaisedLimitIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

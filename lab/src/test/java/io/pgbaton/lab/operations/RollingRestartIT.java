@@ -30,7 +30,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that a rolling restart applies a setting that requires a restart to every node while
  * clients write.
  */
-@Tag("core")
 class RollingRestartIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -118,7 +117,7 @@ class RollingRestartIT {
     }
 
     @Test
-    @Tag("long-recovery")
+    @Tag("long-maintenance")
     void shouldLowerALimitThatWasChangedByHand() throws SQLException {
         // Given
         String primary = ADOPTED.topology().primary();
@@ -154,7 +153,7 @@ class RollingRestartIT {
     }
 
     @Test
-    @Tag("long-recovery")
+    @Tag("long-maintenance")
     void shouldCheckWhatItCanWithTheGrantsOfAnEarlierRelease() {
         // Given
         PostgresServer primary = lab.node(ADOPTED.topology().primary());

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the migration between Patroni and pgbaton with real agents. Every test begins and ends
  * under Patroni.
  */
-@Tag("long-migration")
 @SuppressWarnings("NullAway.Init")
+@Tag("long-patroni")
 class MigrationIT {
 
     private static MigrationLab cluster;

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Tests a cluster managed by Patroni, with clients that write through PgBouncer and pgpool-II. */
 @SuppressWarnings("NullAway.Init")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-patroni")
 class PatroniIT {
 
     private static final int CLIENTS = 4;
@@ -145,7 +146,6 @@ class PatroniIT {
 
     @Test
     @Order(1)
-    @Tag("long-recovery")
     void shouldReportASubscriptionThatCanLoseRows() {
         // Given
         PostgresServer primary = lab.primary().orElseThrow();
@@ -165,7 +165,6 @@ class PatroniIT {
 
     @Test
     @Order(2)
-    @Tag("long-recovery")
     void shouldNameABlockingSessionAndTerminateItOnlyOnRequest() throws SQLException {
         // Given
         String from = lab.primary().orElseThrow().name();
@@ -201,7 +200,6 @@ class PatroniIT {
 
     @Test
     @Order(2)
-    @Tag("long-recovery")
     void shouldSwitchOverOnceAMonitorReachesTheLeaderAgain() {
         // Given
         String from = lab.primary().orElseThrow().name();

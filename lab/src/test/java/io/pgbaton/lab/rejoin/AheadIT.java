@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests on four real nodes that a standby that is ahead of the new primary is recloned
  * automatically.
  */
-@Tag("long-recovery")
+@Tag("long-rejoin")
 class AheadIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

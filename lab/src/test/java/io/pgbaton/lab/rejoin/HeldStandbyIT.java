@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests failovers and switchovers while the standby pg4 has delayed or paused WAL replay. */
-@Tag("long-recovery")
+@Tag("long-rejoin")
 class HeldStandbyIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

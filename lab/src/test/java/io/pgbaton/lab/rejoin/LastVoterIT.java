@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the loss of one standby and then the primary. The last node could serve no clients until
  * another node is back.
  */
-@Tag("core")
 class LastVoterIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

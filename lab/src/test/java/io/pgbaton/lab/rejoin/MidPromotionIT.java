@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * on timeline 1 runs first.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long-recovery")
+@Tag("long-rejoin")
 class MidPromotionIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

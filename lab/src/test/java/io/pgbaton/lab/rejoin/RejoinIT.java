@@ -44,7 +44,7 @@ class RejoinIT {
 
     /** Runs enough rounds for each node to go from standby to primary and back to standby. */
     @Test
-    @Tag("long-recovery")
+    @Tag("long-rejoin")
     void shouldLoseNothingOverManyRoundsOfFailoverAndRejoin() {
         killPrimaries(7);
     }

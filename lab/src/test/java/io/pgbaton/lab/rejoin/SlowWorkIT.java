@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that a promotion, a shutdown, a rewind or a clone that takes long is not taken for a
  * failure.
  */
-@Tag("long-recovery")
+@Tag("long-rejoin")
 class SlowWorkIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(120);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests a cluster of two nodes, in which every failover needs the old primary as its standby. */
-@Tag("long-recovery")
+@Tag("long-rejoin")
 class TwoNodesIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(120);

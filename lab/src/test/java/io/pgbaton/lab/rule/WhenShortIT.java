@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Tests {@code whenShort: degrade} on real servers: writes continue without any standby, and become
  * synchronous again when one returns.
  */
+@Tag("long-failover")
 class WhenShortIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -102,7 +103,6 @@ class WhenShortIT {
 
     /** Follows the advice that {@code status} gives when the last standby was promoted. */
     @Test
-    @Tag("long-recovery")
     void shouldExplainWhyAPromotedStandbyWaitsAndAcceptWritesOnceTheClusterMayDegrade() {
         // Given
         LabAdoption.reapply(

@@ -17,6 +17,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * switchover back to site a.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-sites")
 class SitesIT {
 
     @RegisterExtension private static final SitesLab SITES = new SitesLab(Lab.builder().twoSites());

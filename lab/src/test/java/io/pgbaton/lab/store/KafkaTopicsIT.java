@@ -49,9 +49,9 @@ import org.junit.jupiter.api.Test;
  * logs in on a separate listener; the test administers the broker as a superuser on the default
  * one.
  */
-@Tag("long-kafka")
 @SuppressWarnings("NullAway.Init")
 @Tag("reads-manual")
+@Tag("long-gateway")
 class KafkaTopicsIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

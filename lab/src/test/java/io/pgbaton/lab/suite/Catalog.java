@@ -1,13 +1,10 @@
 package io.pgbaton.lab.suite;
 
-import static java.util.stream.Collectors.toSet;
-
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.suite.Unit.Tier;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -21,13 +18,12 @@ record Catalog(List<Unit> units) {
                         .toList());
     }
 
-    /** Returns the units up to a tier. A unit that runs a whole class replaces its short unit. */
     List<Unit> upTo(Tier tier) {
-        List<Unit> included = matching(unit -> unit.tier().compareTo(tier) <= 0);
-        Set<String> names = included.stream().map(Unit::name).collect(toSet());
-        return included.stream()
-                .filter(unit -> !names.contains(unit.name() + Unit.WITH_LONG_TESTS))
-                .toList();
+        return matching(unit -> unit.tier().compareTo(tier) <= 0);
+    }
+
+    List<Unit> ofSubjects(List<String> subjects) {
+        return matching(unit -> unit.subject().filter(subjects::contains).isPresent());
     }
 
     List<Unit> matching(Predicate<Unit> condition) {
@@ -35,7 +31,8 @@ record Catalog(List<Unit> units) {
     }
 
     /**
-     * Returns the units with these names. The name of a class also selects its nested classes.
+     * Returns the units with these names. The name of a class also selects its long tests and its
+     * nested classes.
      *
      * @throws LabFailure if a name selects nothing
      */
@@ -51,6 +48,8 @@ record Catalog(List<Unit> units) {
     }
 
     private static boolean hasName(Unit unit, String name) {
-        return unit.name().equals(name) || unit.name().startsWith(name + "$");
+        return unit.name().equals(name)
+                || unit.name().equals(name + Unit.LONG_TESTS)
+                || unit.name().startsWith(name + "$");
     }
 }

@@ -5,14 +5,18 @@ import static java.util.stream.Collectors.toSet;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
 
 import io.pgbaton.lab.LabOrder;
+import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.suite.Unit.JUnitClass;
 import io.pgbaton.lab.suite.Unit.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -37,7 +41,7 @@ final class ClassUnits {
                     "on-chart", Environment.CHART,
                     "on-earlier-chart", Environment.CHART_UPGRADE);
 
-    /** The versions on which a class with the tag {@code each-version} runs too. */
+    /** The versions on which the short tests of a class with {@code each-version} run too. */
     private static final List<String> OTHER_VERSIONS = List.of("15", "16", "18", "19");
 
     private ClassUnits() {}
@@ -72,7 +76,14 @@ final class ClassUnits {
                 .stream()
                 .sorted(Map.Entry.comparingByKey(LabOrder.CLASSES))
                 .flatMap(entry -> units(entry.getKey(), entry.getValue()).stream())
+                .sorted(Comparator.comparing(ClassUnits::worker))
                 .toList();
+    }
+
+    /** Returns a key that keeps together the units that can share a {@link WorkerProcess}. */
+    private static String worker(Unit unit) {
+        JUnitClass test = (JUnitClass) unit.action();
+        return test.properties().size() + " " + test.properties() + " " + test.longTests();
     }
 
     private static Stream<Method> method(TestPlan plan, TestIdentifier test) {
@@ -108,46 +119,68 @@ final class ClassUnits {
                 .orElse(Environment.LAB);
     }
 
-    /**
-     * Returns the units of a class. Its long tests never run without the others, because the tests
-     * of an ordered class depend on each other.
-     */
+    /** Returns the units of a class: one for its short tests, and one for its long tests. */
     private static List<Unit> units(Class<?> owner, List<Method> methods) {
         Set<String> tags = methods.stream().flatMap(m -> m.tags().stream()).collect(toSet());
-        Set<String> subjects =
+        List<String> subjects =
                 tags.stream()
                         .filter(tag -> tag.startsWith(LONG_TAG))
                         .map(tag -> tag.substring(LONG_TAG.length()))
-                        .collect(toSet());
+                        .toList();
         String name = owner.getName().substring(owner.getPackageName().length() + 1);
+        boolean hasShortTests = !methods.stream().allMatch(Method::isLong);
+        if (subjects.size() > 1) {
+            throw new LabFailure(
+                    name + " has several subjects: " + subjects, "Choose one, or split the class.");
+        }
+        if (hasShortTests
+                && !subjects.isEmpty()
+                && owner.isAnnotationPresent(TestMethodOrder.class)) {
+            throw new LabFailure(
+                    name + " has ordered tests, of which only some are long",
+                    "Move the tag to the class, because its tests depend on each other.");
+        }
         Factory factory = new Factory(owner, environment(tags), tags.contains("reads-manual"));
         List<Unit> units = new ArrayList<>();
-        if (!methods.stream().allMatch(Method::isLong)) {
-            Tier tier = tags.contains("core") ? Tier.CORE : Tier.STANDARD;
-            units.add(factory.unit(name, tier, Set.of(), Map.of()));
+        if (hasShortTests) {
+            units.add(factory.shortTests(name, tags.contains("core") ? Tier.CORE : Tier.STANDARD));
         }
-        if (!subjects.isEmpty()) {
-            String whole = units.isEmpty() ? name : name + Unit.WITH_LONG_TESTS;
-            units.add(factory.unit(whole, Tier.LONG, subjects, Map.of()));
+        for (String subject : subjects) {
+            units.add(factory.longTests(hasShortTests ? name + Unit.LONG_TESTS : name, subject));
         }
         if (tags.contains("each-version")) {
-            for (String version : OTHER_VERSIONS) {
-                units.add(
-                        factory.unit(
-                                name + "@" + version,
-                                Tier.LONG,
-                                Set.of("versions"),
-                                Map.of("lab.postgres", version)));
-            }
+            OTHER_VERSIONS.forEach(version -> units.add(factory.onVersion(name, version)));
         }
         return units;
     }
 
     private record Factory(Class<?> owner, Environment environment, boolean readsManual) {
 
-        Unit unit(String name, Tier tier, Set<String> subjects, Map<String, String> properties) {
-            JUnitClass action = new JUnitClass(owner.getName(), tier == Tier.LONG, properties);
-            return new Unit(name, tier, subjects, environment, action, readsManual);
+        Unit shortTests(String name, Tier tier) {
+            return unit(name, tier, Optional.empty(), false, Map.of());
+        }
+
+        Unit longTests(String name, String subject) {
+            return unit(name, Tier.LONG, Optional.of(subject), true, Map.of());
+        }
+
+        Unit onVersion(String name, String version) {
+            return unit(
+                    name + "@" + version,
+                    Tier.LONG,
+                    Optional.of("versions"),
+                    false,
+                    Map.of("lab.postgres", version));
+        }
+
+        private Unit unit(
+                String name,
+                Tier tier,
+                Optional<String> subject,
+                boolean longTests,
+                Map<String, String> properties) {
+            JUnitClass action = new JUnitClass(owner.getName(), longTests, properties);
+            return new Unit(name, tier, subject, environment, action, readsManual);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.pgbaton.lab.host.RunFolder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -42,6 +43,17 @@ record Durations(Map<String, Long> seconds) {
         return measured == null
                 ? unit.environment().unmeasuredUnit()
                 : Duration.ofSeconds(measured);
+    }
+
+    /** Returns the expected duration of these units, including the start of their environments. */
+    Duration length(List<Unit> units) {
+        Duration startups =
+                units.stream()
+                        .map(Unit::environment)
+                        .distinct()
+                        .map(Environment::startup)
+                        .reduce(Duration.ZERO, Duration::plus);
+        return units.stream().map(this::expected).reduce(startups, Duration::plus);
     }
 
     /** Returns the time after which a unit is taken to hang, also on a much slower machine. */

@@ -8,36 +8,22 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Keeps the results and logs of units in one subdirectory for each state of the sources. Each run
  * of a unit has its own files, so the directories of several shards can be copied into one.
- *
- * @param otherStates the other subdirectories whose results count, each with the units for which
- *     they do
  */
-record ResultStore(
-        Path directory, Fingerprint fingerprint, Map<Path, Predicate<Unit>> otherStates) {
+record ResultStore(Path directory, Fingerprint fingerprint) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The file in each subdirectory that has the {@link FileHashes} of its sources. */
-    private static final String SOURCES = "sources.json";
-
     /** Opens the results for the current files of a checkout. */
     static ResultStore open(Path directory, Path checkout) {
-        FileHashes sources = FileHashes.ofSources(checkout);
-        Fingerprint fingerprint =
-                new Fingerprint(sources.combined(), FileHashes.ofManual(checkout).combined());
-        ResultStore store = new ResultStore(directory, fingerprint, Map.of());
+        ResultStore store = new ResultStore(directory, Fingerprint.of(checkout));
         try {
-            write(Files.createDirectories(store.current()).resolve(SOURCES), sources);
+            Files.createDirectories(store.current());
         } catch (IOException e) {
             throw new LabFailure(
                     "cannot write the test results to " + directory,
@@ -47,52 +33,33 @@ record ResultStore(
         return store;
     }
 
-    /**
-     * Returns a store in which a unit's results on other sources count too, unless the difference
-     * to the current sources affects that unit.
-     *
-     * @param affectedBy returns the units that a change of these paths affects
-     */
-    ResultStore includingUnaffected(Function<List<String>, List<Unit>> affectedBy) {
-        FileHashes sources = read(current().resolve(SOURCES), FileHashes.class);
-        Map<Path, Predicate<Unit>> states = new HashMap<>();
-        for (Path state : list(directory)) {
-            if (!state.equals(current()) && Files.exists(state.resolve(SOURCES))) {
-                FileHashes earlier = read(state.resolve(SOURCES), FileHashes.class);
-                List<Unit> affected = affectedBy.apply(sources.changedSince(earlier));
-                states.put(state, unit -> !affected.contains(unit));
-            }
-        }
-        return new ResultStore(directory, fingerprint, states);
-    }
-
-    /** Returns the results of a unit that count for the current sources, oldest first. */
+    /** Returns the results of a unit for the current sources, oldest first. */
     List<Result> results(Unit unit) {
         String manual = fingerprint.relevantTo(unit).manual();
-        Stream<Path> others =
-                otherStates.entrySet().stream()
-                        .filter(state -> state.getValue().test(unit))
-                        .map(Map.Entry::getKey);
-        return Stream.concat(Stream.of(current()), others)
-                .flatMap(state -> list(state).stream())
+        return list(current()).stream()
                 .filter(file -> isResultOf(file, unit))
-                .map(file -> read(file, Result.class))
+                .map(ResultStore::read)
                 .filter(result -> result.tested().manual().equals(manual))
                 .sorted(Comparator.comparingLong(Result::startedMillis))
                 .toList();
     }
 
     void add(Result result) {
-        write(file(result.tested(), result.unit(), result.startedMillis(), ".json"), result);
+        Path file = file(result.unit(), result.startedMillis(), ".json");
+        try {
+            RunFolder.writeAtomically(file, JSON.writeValueAsString(result));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the file for the output of a new run of a unit. */
     Path log(String unit, long startedMillis) {
-        return file(fingerprint, unit, startedMillis, ".log");
+        return file(unit, startedMillis, ".log");
     }
 
     Path log(Result result) {
-        return file(result.tested(), result.unit(), result.startedMillis(), ".log");
+        return log(result.unit(), result.startedMillis());
     }
 
     /** Returns the subdirectory for the current sources. */
@@ -100,8 +67,8 @@ record ResultStore(
         return directory.resolve(fingerprint.sources());
     }
 
-    private Path file(Fingerprint tested, String unit, long startedMillis, String suffix) {
-        return directory.resolve(tested.sources()).resolve(prefix(unit) + startedMillis + suffix);
+    private Path file(String unit, long startedMillis, String suffix) {
+        return current().resolve(prefix(unit) + startedMillis + suffix);
     }
 
     private static boolean isResultOf(Path file, Unit unit) {
@@ -122,20 +89,12 @@ record ResultStore(
         }
     }
 
-    private static <T> T read(Path file, Class<T> type) {
+    private static Result read(Path file) {
         try {
-            return JSON.readValue(file.toFile(), type);
+            return JSON.readValue(file.toFile(), Result.class);
         } catch (IOException e) {
             throw new LabFailure(
                     "cannot read the test result " + file, "Delete it, and run the test again.", e);
-        }
-    }
-
-    private static void write(Path file, Object value) {
-        try {
-            RunFolder.writeAtomically(file, JSON.writeValueAsString(value));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +63,8 @@ class ResultsTest {
     @Test
     void shouldForgetAPassOfATestOfTheManualWhenTheManualChanges() {
         // Given
-        Unit unit = new Unit("a", UNIT.tier(), Set.of(), UNIT.environment(), UNIT.action(), true);
+        Unit unit =
+                new Unit("a", UNIT.tier(), UNIT.subject(), UNIT.environment(), UNIT.action(), true);
         record(unit, Outcome.PASSED);
 
         // When
@@ -72,42 +72,6 @@ class ResultsTest {
 
         // Then
         assertThat(history(unit).status()).isEqualTo(Status.NOT_RUN);
-    }
-
-    @Test
-    void shouldKeepTheResultsOfAUnitThatAChangeDoesNotAffect() {
-        // Given
-        record(UNIT, Outcome.PASSED);
-        Path first = store().current();
-        write("unrelated", "1");
-        Outcome failure = Outcome.failure("SomeIT#test", "a race");
-        record(UNIT, failure);
-
-        // When
-        write("unrelated", "2");
-        ResultStore store = storeWithUnitAffectedBy("related");
-
-        // Then
-        List<Result> found = store.results(UNIT);
-        assertThat(found).extracting(Result::outcome).containsExactly(Outcome.PASSED, failure);
-        assertThat(store.log(found.getFirst())).hasParentRaw(first);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"added", "changed", "removed"})
-    void shouldForgetTheResultsOfAUnitThatAChangeAffects(String path) throws IOException {
-        // Given
-        write("changed", "old");
-        write("removed", "old");
-        record(UNIT, Outcome.PASSED);
-
-        // When
-        write("added", "new");
-        write("changed", "new");
-        Files.delete(checkout.resolve("removed"));
-
-        // Then
-        assertThat(storeWithUnitAffectedBy(path).results(UNIT)).isEmpty();
     }
 
     @Test
@@ -212,14 +176,14 @@ class ResultsTest {
     @Test
     void shouldBeIncompleteUntilEveryUnitHasRun() {
         // Given
-        Unit whole = Units.in(Environment.LAB, "SomeIT" + Unit.WITH_LONG_TESTS);
+        Unit other = Units.in(Environment.LAB, "SomeIT" + Unit.LONG_TESTS);
 
         // When
         record(UNIT, Outcome.PASSED);
 
         // Then
-        assertThat(report(UNIT, whole).exitStatus()).isEqualTo(Report.INCOMPLETE);
-        assertThat(printed(UNIT, whole)).contains("NOT RUN: SomeIT+long");
+        assertThat(report(UNIT, other).exitStatus()).isEqualTo(Report.INCOMPLETE);
+        assertThat(printed(UNIT, other)).contains("NOT RUN: SomeIT+long");
     }
 
     private void record(Unit unit, Outcome outcome) {
@@ -254,11 +218,6 @@ class ResultsTest {
 
     private ResultStore store() {
         return ResultStore.open(results, checkout);
-    }
-
-    private ResultStore storeWithUnitAffectedBy(String path) {
-        return store().includingUnaffected(
-                        paths -> paths.contains(path) ? List.of(UNIT) : List.of());
     }
 
     private History history(Unit unit) {

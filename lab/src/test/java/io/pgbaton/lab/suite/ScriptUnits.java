@@ -16,6 +16,8 @@ import io.pgbaton.lab.suite.Unit.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,9 +29,20 @@ final class ScriptUnits {
     static final Set<String> UNPRIVILEGED = Set.of("format", "shellcheck", "unit-tests", "demo");
 
     private static final Set<String> READ_THE_MANUAL =
-            Set.of("unit-tests", "release", "quick-start", "import");
+            Set.of("unit-tests", "slow-unit-tests", "release", "quick-start", "import");
 
     private static final Pattern HOSTS_CASE = Pattern.compile("(?m)^case_([a-z-]+)\\(\\)");
+
+    /** The subjects of those cases on booted hosts that do not belong to {@code playbook}. */
+    private static final Map<String, String> HOSTS_SUBJECTS =
+            Map.of(
+                    "site", "packaging",
+                    "patroni", "patroni",
+                    "watchdog", "pgpool",
+                    "recovery", "playbook-recovery",
+                    "survivor", "playbook-recovery",
+                    "sites", "playbook-sites",
+                    "sites-upkeep", "playbook-sites");
 
     private ScriptUnits() {}
 
@@ -37,35 +50,32 @@ final class ScriptUnits {
         List<Unit> units =
                 new ArrayList<>(
                         List.of(
+                                shortUnit("unit-tests", CORE, CHECKS, new MavenTests("unit-tests")),
+                                script("format", CORE, CHECKS),
                                 script("shellcheck", CORE, CHECKS),
                                 script("pyflakes", CORE, CHECKS),
-                                script("format", CORE, CHECKS),
                                 script("ansible-lint", CORE, CHECKS),
-                                unit("unit-tests", CORE, CHECKS, new MavenTests("unit-tests")),
-                                script("release", STANDARD, RELEASE),
+                                shortUnit(
+                                        "slow-unit-tests",
+                                        STANDARD,
+                                        CHECKS,
+                                        new MavenTests("slow-unit-tests")),
                                 script("demo", STANDARD, ALONE),
                                 script("entry-script", STANDARD, ALONE),
                                 script("older-jdk", STANDARD, ALONE),
-                                script("unprivileged-demo", STANDARD, ALONE),
-                                script("quick-start", STANDARD, ALONE),
-                                unit("model", LONG, CHECKS, new MavenTests("model"), "model"),
-                                unit("mutation", LONG, ALONE, call("mutation"), "mutation"),
-                                unit(
-                                        "unprivileged-suite",
-                                        LONG,
-                                        ALONE,
-                                        call("unprivileged-suite"),
-                                        "unprivileged"),
-                                unit("import", LONG, ALONE, call("import"), "operator"),
-                                rollingUpgrade("0.1.0", "89ba683"),
-                                rollingUpgrade("0.5.0", "0291604c"),
-                                rollingUpgrade("0.6.0", "36ed71d4"),
-                                unit(
+                                longScript("release", "packaging", RELEASE),
+                                longScript("quick-start", "lab", ALONE),
+                                longScript("unprivileged-demo", "lab", ALONE),
+                                longScript("unprivileged-suite", "lab", ALONE),
+                                longScript("mutation", "mutation", ALONE),
+                                longScript("import", "operator-data", ALONE),
+                                longScript("rolling-upgrade", "rolling-upgrade", ALONE),
+                                longUnit("model", "model", CHECKS, new MavenTests("model")),
+                                longUnit(
                                         "KubernetesPodsTest",
-                                        LONG,
+                                        "kustomize",
                                         KUSTOMIZE,
-                                        new MavenTests("kubernetes-pods"),
-                                        "kubernetes")));
+                                        new MavenTests("kubernetes-pods"))));
         Stream.of("hosts-test.sh", "hosts-test-sites.sh", "hosts-test-watchdog.sh")
                 .map(name -> TextFiles.read(checkout.resolve("lab/scripts").resolve(name)))
                 .flatMap(script -> HOSTS_CASE.matcher(script).results())
@@ -73,28 +83,32 @@ final class ScriptUnits {
         return units;
     }
 
-    private static Unit rollingUpgrade(String version, String commit) {
-        Action action = call("rolling-upgrade", commit);
-        return unit("rolling-upgrade-" + version, LONG, ALONE, action, "rolling-upgrade");
-    }
-
     private static Unit hosts(String name) {
-        return name.equals("site")
-                ? unit("hosts-site", STANDARD, HOSTS, call("hosts", name))
-                : unit("hosts-" + name, LONG, HOSTS, call("hosts", name), "hosts");
+        String subject = HOSTS_SUBJECTS.getOrDefault(name, "playbook");
+        return longUnit("hosts-" + name, subject, HOSTS, new Script(List.of("hosts", name)));
     }
 
     private static Unit script(String name, Tier tier, Environment environment) {
-        return unit(name, tier, environment, call(name));
+        return shortUnit(name, tier, environment, new Script(List.of(name)));
     }
 
-    private static Action call(String... arguments) {
-        return new Script(List.of(arguments));
+    private static Unit longScript(String name, String subject, Environment environment) {
+        return longUnit(name, subject, environment, new Script(List.of(name)));
     }
 
-    private static Unit unit(
-            String name, Tier tier, Environment environment, Action action, String... subjects) {
+    private static Unit shortUnit(String name, Tier tier, Environment environment, Action action) {
         return new Unit(
-                name, tier, Set.of(subjects), environment, action, READ_THE_MANUAL.contains(name));
+                name, tier, Optional.empty(), environment, action, READ_THE_MANUAL.contains(name));
+    }
+
+    private static Unit longUnit(
+            String name, String subject, Environment environment, Action action) {
+        return new Unit(
+                name,
+                LONG,
+                Optional.of(subject),
+                environment,
+                action,
+                READ_THE_MANUAL.contains(name));
     }
 }

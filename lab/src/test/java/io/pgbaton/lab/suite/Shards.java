@@ -1,6 +1,5 @@
 package io.pgbaton.lab.suite;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +12,7 @@ record Shards(List<Unit> units, Durations durations) {
     /** Returns this number of shards. The last ones are empty if they would not shorten the run. */
     List<List<Unit>> split(int count) {
         long tooShort = -1;
-        long enough = length(units).toSeconds();
+        long enough = durations.length(units).toSeconds();
         while (enough - tooShort > 1) {
             long middle = (tooShort + enough) / 2;
             if (fill(middle).size() <= count) {
@@ -29,23 +28,12 @@ record Shards(List<Unit> units, Durations durations) {
         return shards;
     }
 
-    /** Returns the expected duration of these units, including the start of their environments. */
-    Duration length(List<Unit> shard) {
-        Duration startups =
-                shard.stream()
-                        .map(Unit::environment)
-                        .distinct()
-                        .map(Environment::startup)
-                        .reduce(Duration.ZERO, Duration::plus);
-        return shard.stream().map(durations::expected).reduce(startups, Duration::plus);
-    }
-
     private List<List<Unit>> fill(long mostSeconds) {
         List<List<Unit>> shards = new ArrayList<>();
         int from = 0;
         for (int to = 1; to <= units.size(); to++) {
             if (to == units.size()
-                    || length(units.subList(from, to + 1)).toSeconds() > mostSeconds) {
+                    || durations.length(units.subList(from, to + 1)).toSeconds() > mostSeconds) {
                 shards.add(units.subList(from, to));
                 from = to;
             }

@@ -31,11 +31,12 @@ class ShardsPropertyTest {
         List<List<Unit>> split = shards.split(count);
 
         // Then
-        long average = shards.length(units).toSeconds() / count;
+        long average = shards.durations().length(units).toSeconds() / count;
         long longestUnit = seconds.stream().max(Integer::compare).orElse(0);
         assertThat(split).hasSize(count);
         assertThat(split.stream().flatMap(List::stream).toList()).isEqualTo(units);
         assertThat(split)
-                .allMatch(shard -> shards.length(shard).toSeconds() <= average + longestUnit);
+                .allMatch(shard ->
+                        shards.durations().length(shard).toSeconds() <= average + longestUnit);
     }
 }

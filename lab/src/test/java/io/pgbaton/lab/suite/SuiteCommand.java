@@ -33,7 +33,7 @@ public final class SuiteCommand implements Callable<Integer> {
         CORE,
         STANDARD,
         ALL,
-        CHANGED,
+        SUBJECT,
         KUBERNETES,
         NATIVE,
         ONLY
@@ -44,7 +44,7 @@ public final class SuiteCommand implements Callable<Integer> {
     @Parameters(index = "0")
     private Suite suite = Suite.CORE;
 
-    /** The names of units, or for {@link Suite#CHANGED} the paths of the changed files. */
+    /** The names of units, or for {@link Suite#SUBJECT} those of subjects. */
     @Parameters(index = "1..*")
     private List<String> operands = new ArrayList<>();
 
@@ -91,17 +91,20 @@ public final class SuiteCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Catalog catalog = Catalog.discover(checkout);
         Durations durations = Durations.of(checkout);
-        Shards all = new Shards(select(catalog), durations);
-        List<Unit> units = all.split(shards).get(shard - 1);
+        if (list && suite == Suite.SUBJECT && operands.isEmpty()) {
+            listSubjects(catalog, durations);
+            return 0;
+        }
+        List<Unit> units = new Shards(select(catalog), durations).split(shards).get(shard - 1);
         if (list) {
             units.forEach(unit -> print(unit, durations.expected(unit)));
             print(
                     "these tests take about "
-                            + all.length(units).toMinutes()
+                            + durations.length(units).toMinutes()
                             + " minutes in sequence");
             return 0;
         }
-        ResultStore store = openStore(catalog);
+        ResultStore store = ResultStore.open(results, checkout);
         List<History> histories =
                 report
                         ? units.stream().map(u -> history(u, store.results(u))).toList()
@@ -143,36 +146,19 @@ public final class SuiteCommand implements Callable<Integer> {
                     catalog.matching(unit ->
                             unit.tier() == Tier.CORE && unit.environment() == Environment.LAB);
             case ONLY -> catalog.named(operands);
-            case CHANGED -> changed(catalog);
+            case SUBJECT -> catalog.ofSubjects(operands);
         };
     }
 
-    private List<Unit> changed(Catalog catalog) {
-        ChangedSources changed =
-                new ChangedSources(operands, Subjects.of(checkout), UsedClasses.of(checkout));
-        List<Unit> units = changed.select(catalog);
-        print(
-                changed.selectingAll()
-                        .map(path -> "all long tests are selected, because " + path + " changed")
-                        .orElse(
-                                "changed files: %d; selected long tests: %d"
-                                        .formatted(operands.size(), units.size())));
-        return units;
-    }
-
-    /**
-     * For {@code test changed}, the sources of a test are the files that select it. A correction
-     * after hours of tests then repeats only the tests that it can affect.
-     */
-    private ResultStore openStore(Catalog catalog) {
-        ResultStore store = ResultStore.open(results, checkout);
-        if (suite != Suite.CHANGED) {
-            return store;
-        }
-        Subjects subjects = Subjects.of(checkout);
-        UsedClasses usedClasses = UsedClasses.of(checkout);
-        return store.includingUnaffected(
-                paths -> new ChangedSources(paths, subjects, usedClasses).select(catalog));
+    private void listSubjects(Catalog catalog, Durations durations) {
+        Subjects.of(checkout)
+                .descriptions()
+                .forEach((subject, description) -> {
+                    long seconds =
+                            durations.length(catalog.ofSubjects(List.of(subject))).toSeconds();
+                    System.out.printf(
+                            "%-22s %3d min  %s%n", subject, Math.ceilDiv(seconds, 60), description);
+                });
     }
 
     /** Runs the units that are due. Earlier results count only with {@code --resume}. */
@@ -222,7 +208,7 @@ public final class SuiteCommand implements Callable<Integer> {
                 .flatMap(unit ->
                         Stream.concat(
                                 Stream.of(unit.environment().scriptName()),
-                                unit.subjects().stream()))
+                                unit.subject().stream()))
                 .distinct()
                 .forEach(command::add);
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {

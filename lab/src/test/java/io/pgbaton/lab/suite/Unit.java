@@ -2,24 +2,24 @@ package io.pgbaton.lab.suite;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 
 /**
  * The smallest part of a suite that is run and recorded: one test class or one script.
  *
- * @param subjects the subjects of a long unit, as in {@code lab/long-tests.txt}
+ * @param subject one of the {@link Subjects}; present exactly if the unit is long
  * @param readsManual whether a change of the documentation can change the result
  */
 record Unit(
         String name,
         Tier tier,
-        Set<String> subjects,
+        Optional<String> subject,
         Environment environment,
         Action action,
         boolean readsManual) {
 
-    /** Ends the name of the unit that runs a whole class, if only some of its tests are long. */
-    static final String WITH_LONG_TESTS = "+long";
+    /** Ends the name of the unit with the long tests of a class that also has short ones. */
+    static final String LONG_TESTS = "+long";
 
     /** The smallest suite that includes a unit. */
     enum Tier {
@@ -34,9 +34,10 @@ record Unit(
     /**
      * A JUnit class of the module {@code lab}.
      *
+     * @param longTests whether its long tests run, or its short ones
      * @param properties system properties that are set while the class runs
      */
-    record JUnitClass(String className, boolean withLongTests, Map<String, String> properties)
+    record JUnitClass(String className, boolean longTests, Map<String, String> properties)
             implements Action {}
 
     /** A function of {@code lab/scripts/test-units.sh}, with its arguments. */

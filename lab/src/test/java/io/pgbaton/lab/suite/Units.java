@@ -3,7 +3,7 @@ package io.pgbaton.lab.suite;
 import io.pgbaton.lab.suite.Unit.Script;
 import io.pgbaton.lab.suite.Unit.Tier;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
 /** Sample units for the tests of this package. */
 final class Units {
@@ -12,7 +12,12 @@ final class Units {
 
     static Unit in(Environment environment, String name) {
         return new Unit(
-                name, Tier.STANDARD, Set.of(), environment, new Script(List.of(name)), false);
+                name,
+                Tier.STANDARD,
+                Optional.empty(),
+                environment,
+                new Script(List.of(name)),
+                false);
     }
 
     static List<String> names(List<Unit> units) {

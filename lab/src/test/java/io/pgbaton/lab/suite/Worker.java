@@ -13,6 +13,7 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.PostDiscoveryFilter;
@@ -29,12 +30,6 @@ public final class Worker {
     static final String REPLY = "outcome ";
 
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    private static final PostDiscoveryFilter SHORT_TESTS =
-            test ->
-                    FilterResult.includedIf(
-                            test.getTags().stream()
-                                    .noneMatch(t -> t.getName().startsWith(ClassUnits.LONG_TAG)));
 
     private Worker() {}
 
@@ -59,11 +54,12 @@ public final class Worker {
     }
 
     static Outcome run(Launcher launcher, JUnitClass test) {
+        PostDiscoveryFilter tier =
+                found -> FilterResult.includedIf(isLong(found) == test.longTests());
         LauncherDiscoveryRequestBuilder request =
-                LauncherDiscoveryRequestBuilder.request().selectors(selectClass(test.className()));
-        if (!test.withLongTests()) {
-            request.filters(SHORT_TESTS);
-        }
+                LauncherDiscoveryRequestBuilder.request()
+                        .selectors(selectClass(test.className()))
+                        .filters(tier);
         OutcomeListener listener = new OutcomeListener();
         test.properties().forEach(System::setProperty);
         try {
@@ -72,6 +68,10 @@ public final class Worker {
             test.properties().keySet().forEach(System::clearProperty);
         }
         return listener.outcome();
+    }
+
+    private static boolean isLong(TestDescriptor test) {
+        return test.getTags().stream().anyMatch(t -> t.getName().startsWith(ClassUnits.LONG_TAG));
     }
 
     static String encode(Object message) {

@@ -8,9 +8,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The connection to a JVM that runs {@link Worker}. */
 final class WorkerProcess implements AutoCloseable {
@@ -20,7 +19,7 @@ final class WorkerProcess implements AutoCloseable {
     private final Process process;
     private final PrintWriter requests;
     private final BufferedReader replies;
-    private final Set<String> usedClasses = new HashSet<>();
+    private @Nullable JUnitClass latest;
 
     WorkerProcess(Process process) {
         this.process = process;
@@ -28,14 +27,20 @@ final class WorkerProcess implements AutoCloseable {
         this.replies = process.inputReader(UTF_8);
     }
 
-    /** A class runs only once in a JVM, because it may have closed what its static fields hold. */
+    /**
+     * The short tests, the long tests and each set of properties need their own JVM. A class may
+     * have closed what its static fields hold, and a shared lab keeps its version of PostgreSQL.
+     */
     boolean canRun(JUnitClass test) {
-        return process.isAlive() && !usedClasses.contains(test.className());
+        return process.isAlive()
+                && (latest == null
+                        || (latest.longTests() == test.longTests()
+                                && latest.properties().equals(test.properties())));
     }
 
     /** Runs a class. After the timeout, ends the JVM and reports a failure. */
     Outcome run(String unit, JUnitClass test, Duration timeout, Path log) {
-        usedClasses.add(test.className());
+        latest = test;
         requests.println(Worker.encode(new Worker.Request(test, log.toString())));
         CompletableFuture<Outcome> reply =
                 CompletableFuture.supplyAsync(() -> reply(unit), Thread::startVirtualThread);

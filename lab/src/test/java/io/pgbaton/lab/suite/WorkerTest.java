@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs sample classes in a real worker. Surefire and the catalog ignore these nested classes. */
+@Tag("slow")
 class WorkerTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -72,7 +73,7 @@ class WorkerTest {
         try (WorkerProcess worker = start()) {
             // When
             Outcome brief = run(worker, MixedTest.class, false, TIMEOUT);
-            Outcome whole = run(worker, MixedTest.class, true, TIMEOUT);
+            Outcome lengthy = run(worker, MixedTest.class, true, TIMEOUT);
             Outcome broken = run(worker, BrokenSetupTest.class, false, TIMEOUT);
             Outcome exited = run(worker, ExitingTest.class, false, TIMEOUT);
 
@@ -84,7 +85,8 @@ class WorkerTest {
                     .containsExactlyInAnyOrder(
                             "WorkerTest$MixedTest#lacksSomething",
                             "WorkerTest$MixedTest#isDisabled");
-            assertThat(whole.failed()).singleElement().asString().contains("a wrong value");
+            assertThat(lengthy.passed()).isZero();
+            assertThat(lengthy.failed()).singleElement().asString().contains("a wrong value");
             assertThat(broken.failed()).singleElement().asString().contains("no lab");
             assertThat(exited.failed()).singleElement().asString().contains("exited");
         }
@@ -103,23 +105,24 @@ class WorkerTest {
     }
 
     @Test
-    void shouldNeedAnotherWorkerToRunAClassAgain() {
+    void shouldNeedAnotherWorkerForLongTestsOrOtherProperties() {
         try (WorkerProcess worker = start()) {
             // When
             run(worker, MixedTest.class, false, TIMEOUT);
 
             // Then
             assertThat(worker.canRun(action(MixedTest.class, true))).isFalse();
+            assertThat(worker.canRun(new JUnitClass("OtherIT", false, Map.of()))).isFalse();
             assertThat(worker.canRun(action(BrokenSetupTest.class, false))).isTrue();
         }
     }
 
-    private static JUnitClass action(Class<?> test, boolean whole) {
-        return new JUnitClass(test.getName(), whole, Map.of("sample", "set"));
+    private static JUnitClass action(Class<?> test, boolean longTests) {
+        return new JUnitClass(test.getName(), longTests, Map.of("sample", "set"));
     }
 
-    private Outcome run(WorkerProcess worker, Class<?> test, boolean whole, Duration timeout) {
-        return worker.run("unit", action(test, whole), timeout, logs.resolve("log"));
+    private Outcome run(WorkerProcess worker, Class<?> test, boolean longTests, Duration timeout) {
+        return worker.run("unit", action(test, longTests), timeout, logs.resolve("log"));
     }
 
     private static WorkerProcess start() {

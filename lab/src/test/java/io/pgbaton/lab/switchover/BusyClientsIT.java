@@ -89,7 +89,7 @@ class BusyClientsIT {
     @ParameterizedTest
     @ValueSource(
             strings = {"switchover", "switchover --drain-timeout 20s", "restart --node PRIMARY"})
-    @Tag("long-recovery")
+    @Tag("long-switchover")
     void shouldWaitForOverlappingTransactionsWithoutFailingAny(String command) {
         // Given
         String from = ADOPTED.topology().primary();
@@ -119,7 +119,7 @@ class BusyClientsIT {
     }
 
     @Test
-    @Tag("long-recovery")
+    @Tag("long-switchover")
     void shouldTerminateASuperusersAndALateTransaction() throws SQLException {
         // Given
         String from = ADOPTED.topology().primary();
@@ -143,7 +143,7 @@ class BusyClientsIT {
     }
 
     @Test
-    @Tag("long-recovery")
+    @Tag("long-switchover")
     void shouldKeepWaitingUnderANewDeciderUntilItIsCancelled() throws SQLException {
         // Given
         Topology before = ADOPTED.topology();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests what the dry run of a switchover says about data that the new primary will lack. */
-@Tag("long-recovery")
+@Tag("long-switchover")
 class DryRunIT {
 
     @RegisterExtension static final SharedLab CLUSTER = new SharedLab();

@@ -129,7 +129,7 @@ class SwitchoverIT {
     }
 
     @Test
-    @Tag("long-recovery")
+    @Tag("long-switchover")
     void shouldRollBackWhileALateTransactionOfADirectClientDoesNotEnd() throws SQLException {
         try (Connection early = direct();
                 Connection late = direct()) {
@@ -174,7 +174,7 @@ class SwitchoverIT {
     }
 
     @Test
-    @Tag("long-recovery")
+    @Tag("long-switchover")
     void shouldRollBackWhenTheCandidateDoesNotFollow() {
         // Given
         String from = topology().primary();
@@ -199,7 +199,7 @@ class SwitchoverIT {
      * cannot tell whether replication logins would succeed.
      */
     @Test
-    @Tag("long-recovery")
+    @Tag("long-switchover")
     void shouldRollBackIfNoNodeCanReplicateFromTheCandidate() throws IOException {
         // Given
         String from = topology().primary();

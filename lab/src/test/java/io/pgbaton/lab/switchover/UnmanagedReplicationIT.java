@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests switchovers of a primary that has a subscription, or a standby that is not declared. */
-@Tag("long-recovery")
+@Tag("long-switchover")
 class UnmanagedReplicationIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

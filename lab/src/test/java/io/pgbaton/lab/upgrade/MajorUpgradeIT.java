@@ -53,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a major version upgrade while clients write, with failures along the way. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-major-upgrade")
 class MajorUpgradeIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -170,7 +171,6 @@ class MajorUpgradeIT {
      * and otherwise afterwards.
      */
     @Test
-    @Tag("long-upgrade")
     @Order(1)
     void shouldReportIncompatibilitiesWithTheNewVersion() {
         // Given
@@ -201,7 +201,6 @@ class MajorUpgradeIT {
     }
 
     @Test
-    @Tag("long-upgrade")
     @Order(2)
     void shouldEndTheUpgradeWhenTheActiveSideFailsOver() throws SQLException {
         // Given
@@ -274,7 +273,6 @@ class MajorUpgradeIT {
     }
 
     @Test
-    @Tag("long-upgrade")
     @Order(4)
     void shouldReportWhyASideDoesNotReplicate() {
         // Given
@@ -298,7 +296,6 @@ class MajorUpgradeIT {
      * the new side.
      */
     @Test
-    @Tag("long-upgrade")
     @Order(5)
     void shouldReportRowsThatDivergedAfterTheyWereFoundEqual() {
         // Given
@@ -328,7 +325,6 @@ class MajorUpgradeIT {
      * both sides made the same change.
      */
     @Test
-    @Tag("long-upgrade")
     @Order(6)
     void shouldReportBlockersThatAroseDuringTheUpgrade() {
         // Given
@@ -371,7 +367,6 @@ class MajorUpgradeIT {
      * A change made on both sides counts as equal even if the two versions store it differently.
      */
     @Test
-    @Tag("long-upgrade")
     @Order(7)
     void shouldAcceptChangesMadeOnBothSides() {
         // When
@@ -386,7 +381,6 @@ class MajorUpgradeIT {
 
     /** An operator accepts the differences with {@code --agree}, and the history records that. */
     @Test
-    @Tag("long-upgrade")
     @Order(8)
     void shouldSwitchOverDespiteDifferencesThatAnOperatorAccepted() {
         // Given
@@ -435,7 +429,6 @@ class MajorUpgradeIT {
 
     /** Switches over and back repeatedly, killing the decider at a different point each time. */
     @Test
-    @Tag("long-upgrade")
     @Order(9)
     void shouldLoseNothingWhicheverStepTheDeciderDiesAt() throws SQLException {
         try (JudgedClients clients = JudgedClients.start(LAB.lab(), 0)) {

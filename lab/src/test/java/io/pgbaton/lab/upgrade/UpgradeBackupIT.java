@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests backups during a major upgrade and a switchback, with one of the new servers on a different
  * host.
  */
-@Tag("long-upgrade")
+@Tag("long-major-upgrade")
 class UpgradeBackupIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

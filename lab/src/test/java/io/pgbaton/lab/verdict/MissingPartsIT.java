@@ -39,7 +39,7 @@ class MissingPartsIT {
     }
 
     @Test
-    @Tag("long-monitoring")
+    @Tag("long-detection")
     void shouldReportEachFailedComponentAndItsRecovery() {
         // Given
         Lab lab = LAB.lab();
@@ -110,7 +110,7 @@ class MissingPartsIT {
 
     /** Existing connections keep working, and PgBouncer's admin console shows no problem. */
     @Test
-    @Tag("long-monitoring")
+    @Tag("long-detection")
     void shouldReportThatNewClientsCannotReachAServerThroughAPool() {
         // Given
         Lab lab = LAB.lab();

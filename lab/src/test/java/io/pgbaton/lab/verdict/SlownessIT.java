@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  * Tests that slow nodes, and slow or unreachable monitors, cause accurate alerts and no failover.
  * The cluster is idle, and its nodes are 50 ms apart.
  */
-@Tag("long-monitoring")
+@Tag("long-detection")
 class SlownessIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Provokes each verdict other than a dead primary on real servers. Checks that an event and {@code
  * status} report it by name, and that pgbaton acts as docs/design/failover.md specifies.
  */
+@Tag("long-detection")
 class VerdictIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -179,7 +180,6 @@ class VerdictIT {
      * Existing sessions work, but no new ones are accepted.
      */
     @ParameterizedTest
-    @Tag("long-monitoring")
     @ValueSource(strings = {"STOP", "TERM"})
     void shouldReplaceAPrimaryThatAcceptsNoNewConnections(String signal) throws SQLException {
         // Given
@@ -206,7 +206,6 @@ class VerdictIT {
 
     /** The voters can still stream, and without {@code global} they can even reconnect. */
     @ParameterizedTest
-    @Tag("long-monitoring")
     @ValueSource(strings = {"base global", "base"})
     void shouldReplaceAPrimaryThatCannotOpenItsFiles(String directories) {
         // Given
