@@ -9,45 +9,19 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.spec.UpgradeClusterFile;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
-import io.pgbaton.cluster.store.StoredSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how the backup section is stored. Services of the first release reject the whole cluster
- * file if it has an unknown section.
- */
 class DeclaredBackupTest {
 
     private static final String WITHOUT = ClusterFiles.text(2, "pg%d", "pg%d", "");
 
     private static final String BACKUP =
             "  backup: { engine: pgbackrest, repository: /etc/pgbackrest/pgbackrest.conf }\n";
-
-    @Test
-    void shouldHideTheSectionFromServicesThatDoNotKnowIt() {
-        // Given
-        String yaml = WITHOUT + BACKUP;
-        MemoryStore store = new MemoryStore();
-        ClusterSpec spec = ClusterSpecReader.read(yaml, "cluster.yaml");
-
-        // When
-        store.commit(
-                null,
-                DeclaredFile.of(store, "orders")
-                        .changesToReplaceWith(new StoredSpec(yaml, "ada", Instant.EPOCH), spec));
-
-        // Then
-        String first = store.get(Key.spec("orders")).orElseThrow().value().yaml();
-        assertThat(first).doesNotContain("backup");
-        assertThat(ClusterSpecReader.read(first, "first").nodes()).isEqualTo(spec.nodes());
-        assertThat(DeclaredFile.of(store, "orders").read()).contains(spec);
-    }
 
     /** A later pgbaton version may have stored a file with a new backup engine. */
     @Test

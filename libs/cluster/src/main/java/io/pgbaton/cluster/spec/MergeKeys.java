@@ -42,8 +42,8 @@ final class MergeKeys {
     }
 
     /**
-     * Returns the text with its merge keys resolved. This form is stored in etcd, because earlier
-     * versions do not support merge keys.
+     * Returns the text with its merge keys resolved. This form is stored in etcd, because the code
+     * that edits a stored file does not follow merge keys.
      */
     static String resolved(String yaml) {
         if (!yaml.contains("<<")) {

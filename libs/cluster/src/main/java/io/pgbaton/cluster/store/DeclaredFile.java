@@ -2,7 +2,6 @@ package io.pgbaton.cluster.store;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
-import io.pgbaton.cluster.spec.FirstReleaseFormat;
 import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.spec.UnknownEngine;
 import java.util.ArrayList;
@@ -11,13 +10,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster file as stored in etcd. It is normally stored under {@code spec}, where services of the
- * first release read it. A file with parts that they do not know is stored in full under {@code
- * file}; {@code spec} then has a version without those parts ({@link FirstReleaseFormat}), or is
- * absent.
+ * A cluster file as stored in etcd, under the key {@code spec}.
  *
- * <p>The first release's {@code apply} writes only {@code spec}, so whichever key was written last
- * is the current one.
+ * <p>Version 0.7.0 and earlier store most files under {@code file}, with or without a reduced copy
+ * under {@code spec}. They stay there until they are next replaced. Whichever key was written last
+ * is the current one, and {@code file} if both were written together.
  *
  * @param spec the value of the key {@code spec}
  * @param file the value of the key {@code file}
@@ -77,33 +74,16 @@ public record DeclaredFile(
      * processes one key at a time sees either the old file or the new one.
      */
     public List<Change<?>> changesToReplaceWith(StoredSpec next, ClusterSpec read) {
-        Optional<String> first = FirstReleaseFormat.of(next.yaml(), read);
-        boolean whole = first.filter(next.yaml()::equals).isPresent();
         List<Change<?>> changes = new ArrayList<>();
-        change(
-                        Key.spec(read.name()),
-                        spec,
-                        first.map(yaml -> new StoredSpec(yaml, next.author(), next.at()))
-                                .orElse(null))
-                .ifPresent(changes::add);
-        change(Key.file(read.name()), file, whole ? null : next)
-                .ifPresent(change -> changes.add(whole ? changes.size() : 0, change));
+        changes.add(Change.put(Key.spec(read.name()), Optional.ofNullable(spec), next));
+        if (file != null) {
+            changes.add(Change.delete(Key.file(read.name()), file));
+        }
         if (members != null) {
             // Deleting the list forgets members that have disappeared. The others are written again
             // immediately.
             changes.add(Change.delete(Key.members(read.name()), members));
         }
         return changes;
-    }
-
-    private static Optional<Change<StoredSpec>> change(
-            Key<StoredSpec> key,
-            @Nullable Versioned<StoredSpec> before,
-            @Nullable StoredSpec next) {
-        if (before == null) {
-            return Optional.ofNullable(next).map(value -> Change.create(key, value));
-        }
-        return Optional.of(
-                next == null ? Change.delete(key, before) : Change.replace(key, before, next));
     }
 }

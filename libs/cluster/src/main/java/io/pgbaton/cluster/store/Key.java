@@ -99,7 +99,7 @@ public record Key<T>(String path, Class<T> type) {
     }
 
     /**
-     * Returns the key of a cluster file with parts that the first release does not know; see {@link
+     * Returns the key under which version 0.7.0 and earlier store most cluster files; see {@link
      * DeclaredFile}.
      */
     public static Key<StoredSpec> file(String cluster) {

@@ -282,20 +282,11 @@ class ClusterSchemaTest {
     }
 
     @Test
-    void shouldAcceptTheFormsThatAreStoredInEtcd() {
-        // Given
-        String full = SchemaSamples.DOCUMENTS.getFirst().toString();
-
+    void shouldAcceptTheFileOfOneSiteAsItIsStoredInEtcd() {
         // When
-        String firstRelease =
-                FirstReleaseFormat.of(full, ClusterSpecReader.read(full, "test")).orElseThrow();
         String atSite = SiteText.forSite(ClusterFiles.twoSitesText(""), "b");
 
         // Then
-        assertValid(firstRelease, "the format of version 0.1.0");
-        assertThat(firstRelease)
-                .contains("onDiskFull")
-                .doesNotContain("noLogins", "sslmode", "backup");
         assertValid(atSite, "the file of one site");
     }
 

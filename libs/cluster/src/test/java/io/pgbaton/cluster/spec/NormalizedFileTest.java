@@ -95,9 +95,6 @@ class NormalizedFileTest {
                 .isEqualTo(PLAIN.replace(plain, stored));
     }
 
-    /**
-     * Earlier versions do not support merge keys, and would report the password files as missing.
-     */
     @Test
     void shouldExpandMergeKeysBeforeStoring() {
         // Given

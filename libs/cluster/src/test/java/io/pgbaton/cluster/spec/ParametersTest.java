@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ParametersTest {
 
     @Test
-    void shouldKeepEachValueAsItIsWrittenAndHideThemFromTheFirstRelease() {
+    void shouldKeepEachValueAsItIsWritten() {
         // Given
         String yaml =
                 MinimalFile.with("parameters: { TimeZone: UTC, jit: off, a.b: 010, c: 1.10 }");
@@ -22,7 +22,6 @@ class ParametersTest {
         // Then
         assertThat(spec.parameters())
                 .isEqualTo(Map.of("timezone", "UTC", "jit", "off", "a.b", "010", "c", "1.10"));
-        assertThat(FirstReleaseFormat.of(yaml, spec).orElseThrow()).doesNotContain("parameters");
     }
 
     @ParameterizedTest

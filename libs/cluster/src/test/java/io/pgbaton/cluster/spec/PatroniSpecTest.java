@@ -71,14 +71,4 @@ class PatroniSpecTest {
                         cluster.yaml:8: spec.durability: does not apply to engine: patroni; set synchronous_mode with patronictl edit-config instead\
                         """);
     }
-
-    /**
-     * Services of the first release would try to manage the nodes of a Patroni cluster themselves.
-     */
-    @Test
-    void shouldNotBeShownToServicesOfTheFirstRelease() {
-        // When, Then
-        assertThat(FirstReleaseFormat.of(MINIMAL, ClusterSpecReader.read(MINIMAL, "cluster.yaml")))
-                .isEmpty();
-    }
 }

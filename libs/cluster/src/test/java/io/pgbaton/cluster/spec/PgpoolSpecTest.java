@@ -65,27 +65,7 @@ class PgpoolSpecTest {
                 .hasMessageContaining(reason);
     }
 
-    /** Services of the first release reject the whole file if it has a single unknown key. */
-    @Test
-    void shouldShowFirstReleaseServicesOnlyThePoolsThatTheySupport() {
-        // Given
-        String known =
-                PGBOUNCER.replace("rw", "old").replace("via: pgpool, ", "").replace("21", "23");
-        String yaml = pools(PGBOUNCER, PGPOOL, known);
-
-        // When
-        String first =
-                FirstReleaseFormat.of(yaml, ClusterSpecReader.read(yaml, "cluster.yaml"))
-                        .orElseThrow();
-
-        // Then
-        assertThat(ClusterSpecReader.read(first, "cluster.yaml").pools())
-                .extracting(ClusterSpec.Pool::name)
-                .containsExactly("old");
-        assertThat(first).doesNotContain("pgpool", "via");
-    }
-
-    /** Simulates how a version that does not support pgpool yet reads the stored file. */
+    /** A later version may have stored a file with a new pool type. */
     @Test
     void shouldSkipAPoolInFrontOfAPoolOfAnUnknownType() {
         // Given

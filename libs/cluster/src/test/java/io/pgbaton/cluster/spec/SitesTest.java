@@ -46,12 +46,11 @@ class SitesTest {
     }
 
     @Test
-    void shouldHideTheClusterFromVersionsWithoutSites() {
+    void shouldStoreTheFileOfASiteWithItsOwnEngineName() {
         // When
         String stored = SiteText.forSite(ClusterFiles.twoSitesText(""), "a");
 
         // Then
-        assertThat(FirstReleaseFormat.of(stored, ClusterSpecReader.readStored(stored))).isEmpty();
         assertThat(
                         YamlTree.text(
                                 YamlTree.value(

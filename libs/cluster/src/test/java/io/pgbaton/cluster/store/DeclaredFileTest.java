@@ -7,6 +7,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.spec.UnknownEngine;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DeclaredFileTest {
@@ -29,10 +30,12 @@ class DeclaredFileTest {
                 replication: { user: r, passFile: /run/r }
             """;
 
+    private static final String WHOLE = PLAIN + "  parameters: { jit: off }\n";
+
     private final MemoryStore store = new MemoryStore();
 
     @Test
-    void shouldBeStoredUnderTheKeyThatTheFirstReleaseReads() {
+    void shouldBeStoredUnderTheKeySpec() {
         // When
         apply(PLAIN);
 
@@ -42,10 +45,19 @@ class DeclaredFileTest {
     }
 
     @Test
-    void shouldUseTheSpecKeyWhenAnOlderCommandWroteItLast() {
+    void shouldPreferTheWholeFileToAReducedCopyThatWasStoredWithIt() {
+        // When
+        storeWithReducedCopy();
+
+        // Then
+        assertThat(DeclaredFile.of(store, "orders").current().map(StoredSpec::yaml))
+                .contains(WHOLE);
+    }
+
+    @Test
+    void shouldUseTheKeyThatWasWrittenLast() {
         // Given
-        StoredSpec whole = new StoredSpec(PLAIN + "  later: { a: b }\n", "ann", NOON);
-        store.commit(null, java.util.List.of(Change.create(Key.file("orders"), whole)));
+        storeWithReducedCopy();
 
         // When
         store.put(Key.spec("orders"), new StoredSpec(PLAIN, "bob", NOON));
@@ -53,6 +65,20 @@ class DeclaredFileTest {
         // Then
         assertThat(DeclaredFile.of(store, "orders").current().map(StoredSpec::author))
                 .contains("bob");
+    }
+
+    @Test
+    void shouldReplaceAFileAndItsReducedCopyWithOneKey() {
+        // Given
+        storeWithReducedCopy();
+        String next = WHOLE.replace("off", "on");
+
+        // When
+        apply(next);
+
+        // Then
+        assertThat(store.get(Key.spec("orders")).map(v -> v.value().yaml())).contains(next);
+        assertThat(store.get(Key.file("orders"))).isEmpty();
     }
 
     @Test
@@ -84,6 +110,14 @@ class DeclaredFileTest {
         assertThatThrownBy(() -> DeclaredFile.of(store, "orders").read())
                 .isInstanceOf(UnknownEngine.class)
                 .hasMessageContaining("orders uses the engine quantum");
+    }
+
+    private void storeWithReducedCopy() {
+        store.commit(
+                null,
+                List.of(
+                        Change.create(Key.file("orders"), new StoredSpec(WHOLE, "ann", NOON)),
+                        Change.create(Key.spec("orders"), new StoredSpec(PLAIN, "ann", NOON))));
     }
 
     private void apply(String yaml) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.spec.Encryption;
-import io.pgbaton.cluster.spec.FirstReleaseFormat;
 import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.spec.MinimalFile;
 import java.nio.file.Path;
@@ -87,22 +86,6 @@ class ConnectionOptionsTest {
         assertThatThrownBy(() -> ClusterSpecReader.read(yaml, "cluster.yaml"))
                 .isInstanceOf(InvalidSpec.class)
                 .hasMessageContaining(reason);
-    }
-
-    @Test
-    void shouldHideTheOptionsFromFirstReleaseServices() {
-        // Given
-        String yaml = with(CONTROL, "sslmode: require");
-
-        // When
-        String first =
-                FirstReleaseFormat.of(yaml, ClusterSpecReader.read(yaml, "cluster.yaml"))
-                        .orElseThrow();
-
-        // Then
-        assertThat(first).doesNotContain("options", "sslmode");
-        assertThat(ClusterSpecReader.read(first, "cluster.yaml"))
-                .isEqualTo(ClusterSpecReader.read(MinimalFile.TEXT, "cluster.yaml"));
     }
 
     private static String with(String role, String options) {

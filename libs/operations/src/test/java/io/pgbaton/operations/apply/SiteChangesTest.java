@@ -37,7 +37,6 @@ class SiteChangesTest {
         assertThat(again)
                 .isInstanceOfSatisfying(
                         Admitted.class, file -> assertThat(file.stillApplies()).isTrue());
-        assertThat(store.get(Key.spec("orders"))).isEmpty();
     }
 
     @Test

@@ -133,11 +133,7 @@ class ToolFileTest {
     }
 
     private String inForce() {
-        return store.get(Key.file("orders"))
-                .or(() -> store.get(Key.spec("orders")))
-                .orElseThrow()
-                .value()
-                .yaml();
+        return store.get(Key.spec("orders")).orElseThrow().value().yaml();
     }
 
     private void person(String yaml) {

@@ -109,7 +109,7 @@ class ClusterRemovalTest {
         // When, Then
         assertThatThrownBy(() -> removal.remove("ann", "test"))
                 .hasMessageContaining("a failover or switchover is in progress");
-        assertThat(store.value(Key.file(ORDERS))).isEqualTo(new StoredSpec(PATRONI, "ann", NOW));
+        assertThat(store.value(Key.spec(ORDERS))).isEqualTo(new StoredSpec(PATRONI, "ann", NOW));
         assertThat(store.value(Key.topology(ORDERS))).isNotNull();
         assertThat(store.value(PendingRemoval.key(ORDERS))).isNull();
     }
