@@ -190,7 +190,7 @@ public final class GatewayClient implements AutoCloseable {
                 kind,
                 detail.isTextual()
                         ? detail.asText()
-                        : "%s responded with HTTP status %d; check that --gateway is the URL of a running gateway of version 0.5.0 or later"
+                        : "%s responded with HTTP status %d; check that --gateway is the URL of a running gateway"
                                 .formatted(address, status));
     }
 

@@ -23,8 +23,7 @@ import java.util.stream.Stream;
  * etcd values.
  *
  * @param values the values by key path
- * @param audit the entries of the audit log by key path, in a separate field that older versions
- *     ignore
+ * @param audit the entries of the audit log by key path
  */
 record SavedKeys(
         Instant saved, SortedMap<String, JsonNode> values, SortedMap<String, JsonNode> audit) {

@@ -349,7 +349,7 @@ final class StatusText {
                         .collect(Collectors.joining(", "));
         return unsigned.isEmpty()
                 ? ""
-                : "\n          the Kafka fallback is off for %s: Kafka is not configured there, or the version is older than 0.6.0"
+                : "\n          the Kafka fallback is off for %s: Kafka is not configured there"
                         .formatted(unsigned);
     }
 

@@ -147,7 +147,6 @@ public final class SwitchoverCommand extends OperationCommand {
                 () -> {
                     MeasuredSwitchover measured =
                             measurement.run(author.name(), request(false, null), output);
-                    warnIfOptionsWereIgnored(measured.switchover());
                     return output.printResult(measured);
                 },
                 measurement::interrupt);
@@ -161,31 +160,15 @@ public final class SwitchoverCommand extends OperationCommand {
 
     private SwitchoverRequest switchOver(
             ClusterOperations operations, SwitchoverOutput output, boolean checkOnly) {
-        SwitchoverRequest ended =
-                waiting(operations)
-                        .run(
-                                request(checkOnly, null),
-                                author.name(),
-                                running ->
-                                        output.printProgress(
-                                                running.request(SwitchoverRequest.class),
-                                                running.journal()))
-                        .request(SwitchoverRequest.class);
-        warnIfOptionsWereIgnored(ended);
-        return ended;
-    }
-
-    /**
-     * Warns if the coordinator ignored the drain options. An older coordinator omits the fields
-     * that it does not know from its response.
-     */
-    private void warnIfOptionsWereIgnored(@Nullable SwitchoverRequest answer) {
-        if (answer != null && answer.drain() == null && draining.drain() != null) {
-            top().err()
-                    .println(
-                            "pgbaton: the failover-coordinator is older than this command, and ignores"
-                                    + " --drain-timeout and --terminate; upgrade the coordinators to use them");
-        }
+        return waiting(operations)
+                .run(
+                        request(checkOnly, null),
+                        author.name(),
+                        running ->
+                                output.printProgress(
+                                        running.request(SwitchoverRequest.class),
+                                        running.journal()))
+                .request(SwitchoverRequest.class);
     }
 
     private int schedule(ClusterOperations operations) {

@@ -97,7 +97,7 @@ class StatusCommandTest {
                         rw    pgbouncer  127.0.0.12:5432      2  serving
 
                         monitors  a: hm-a; b: hm-b; c: hm-c
-                                  the Kafka fallback is off for a, b, c: Kafka is not configured there, or the version is older than 0.6.0
+                                  the Kafka fallback is off for a, b, c: Kafka is not configured there
                         """);
         assertThat(exit).isZero();
         assertThat(console.err()).isEmpty();

@@ -281,19 +281,6 @@ class SwitchoverCommandTest {
         assertThat(asked().drain()).isEqualTo(new SwitchoverRequest.Drain(2000, true));
     }
 
-    @Test
-    void shouldWarnWhenAnOlderCoordinatorDropsTheDrainOptions() {
-        // Given
-        decides(request ->
-                request.withDrainOptions(null).endedWithoutChange(State.CHECKED, null, GOOD));
-
-        // When
-        console.run("switchover", "--dry-run", "--drain-timeout", "30s");
-
-        // Then
-        assertThat(console.err()).contains("ignores --drain-timeout and --terminate");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"--drain-timeout=0", "--drain-timeout=2h", "--terminate --cancel"})
     void shouldRefuseDrainOptionsThatMakeNoSense(String options) {

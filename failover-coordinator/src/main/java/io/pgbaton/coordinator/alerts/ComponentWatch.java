@@ -148,10 +148,7 @@ final class ComponentWatch {
         return suspected ? paused.stream().filter(known.byHand()::contains).toList() : paused;
     }
 
-    /**
-     * Returns the pools that once had a pool-configurator and have no running one. A configurator
-     * of an earlier release does not register, so it is never reported as missing.
-     */
+    /** Returns the pools that once had a pool-configurator and have no running one. */
     private Set<String> poolsWithoutConfigurator(Store store) {
         List<Configurator> known = configurators(store, Key.configuratorsKnownPrefix());
         List<Configurator> live = configurators(store, Key.configuratorsPrefix());

@@ -77,7 +77,7 @@ final class VerdictRecorder {
         known.ifPresent(k ->
                 VerdictKind.of(k.verdict())
                         .map(ALERTS::get)
-                        .ifPresent(ended -> Alert.ofNode(context, k.primary(), ended).resolve()));
+                        .ifPresent(ended -> Alert.ofNode(context, k.primary(), ended).clear()));
         AlertKind alert = ALERTS.get(judged);
         if (alert != null) {
             Alert.ofNode(context, topology.primary(), alert)

@@ -4,7 +4,6 @@ import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;
-import io.pgbaton.events.AlertResolved;
 
 /**
  * An alert that a decider raises. The check that owns the alert opens or clears it on every run.
@@ -41,19 +40,5 @@ public record Alert(RecoveryContext context, String subject, AlertKind kind) {
     /** Clears the alert. A resolution is published only if etcd has the alert as firing. */
     public void clear() {
         context.events().clearAlert(subject, kind.label());
-    }
-
-    /**
-     * Resolves an alert that is known to have been firing. The resolution is published even if etcd
-     * has no record of the alert, because an earlier release did not store alerts there.
-     */
-    public void resolve() {
-        context.events()
-                .publish(
-                        new AlertResolved(
-                                context.spec().name(),
-                                subject,
-                                kind.label(),
-                                context.clock().instant()));
     }
 }

@@ -2,7 +2,6 @@ package io.pgbaton.coordinator.context;
 
 import io.pgbaton.coordinator.recovery.EventSink;
 import io.pgbaton.events.AlertOpened;
-import io.pgbaton.events.AlertResolved;
 import io.pgbaton.events.Event;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Clock;
@@ -12,10 +11,10 @@ public record AlertRouter(AlertBoard alerts, EventSink events, Clock clock) impl
 
     @Override
     public void publish(Event event) {
-        switch (event) {
-            case AlertOpened opened -> alerts.open(opened);
-            case AlertResolved resolved -> alerts.resolve(resolved);
-            default -> events.publish(event);
+        if (event instanceof AlertOpened opened) {
+            alerts.open(opened);
+        } else {
+            events.publish(event);
         }
     }
 

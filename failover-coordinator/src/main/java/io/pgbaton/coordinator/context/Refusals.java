@@ -145,15 +145,7 @@ public final class Refusals {
                 .refusal()
                 .map(Refusal::veto)
                 .filter(label -> except == null || !label.equals(except.label()))
-                .ifPresent(this::end);
-    }
-
-    private void end(String label) {
-        // The label may be that of a later version's veto.
-        storedAlertingVeto()
-                .ifPresentOrElse(
-                        veto -> Alert.ofCluster(context, veto.alert()).resolve(),
-                        () -> context.events().clearAlert(context.spec().name(), label));
+                .ifPresent(label -> context.events().clearAlert(context.spec().name(), label));
     }
 
     /** Returns the veto of the stored refusal, if it is one that raises an alert immediately. */

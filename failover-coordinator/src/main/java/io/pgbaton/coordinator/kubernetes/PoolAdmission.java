@@ -42,7 +42,7 @@ final class PoolAdmission {
                 starting.remove(pool.name());
             }
         }
-        // Pods of an older manifest lack the label, so the Service must not select by it.
+        // A pod that names no Service lacks the label, so the Service must not select by it.
         if (pools.stream().anyMatch(pool -> pool.pod().service() == null)) {
             return Set.of();
         }

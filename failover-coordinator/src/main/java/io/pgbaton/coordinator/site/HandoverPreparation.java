@@ -23,10 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HandoverPreparation {
 
-    /**
-     * The name of the check in an answer that is not final yet. An earlier release takes such an
-     * answer for an approval, and only skips the wait.
-     */
+    /** The name of the check in an answer that is not final yet. */
     static final String PREPARING = "preparing";
 
     /** The switchover proceeds after this time, while the checkpoint continues. */

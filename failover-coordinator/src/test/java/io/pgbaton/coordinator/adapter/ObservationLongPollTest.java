@@ -124,10 +124,7 @@ class ObservationLongPollTest {
         }
     }
 
-    /**
-     * An older monitor has no change counter and always responds at once, so polling it would be a
-     * busy loop.
-     */
+    /** A server that ignores the counter responds at once, so polling it would be a busy loop. */
     @Test
     void shouldNotKeepPollingAMonitorWithoutAChangeCounter() {
         try (ObservationLongPoll poll = poll()) {

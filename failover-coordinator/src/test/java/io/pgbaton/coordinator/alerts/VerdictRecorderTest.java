@@ -1,7 +1,9 @@
 package io.pgbaton.coordinator.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.decider.FakeDecider;
 import io.pgbaton.coordinator.domain.Judgements;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
@@ -15,8 +17,9 @@ import org.junit.jupiter.api.Test;
 class VerdictRecorderTest {
 
     private final FakeDecider decider = new FakeDecider();
+    private final DeciderFixture alerts = new DeciderFixture("");
     private final VerdictRecorder recorder =
-            new VerdictRecorder(decider.context, decider.journalStore, decider::nanos);
+            new VerdictRecorder(alerts.alerting(), decider.journalStore, decider::nanos);
 
     private void judged(Verdict verdict) {
         recorder.update(FakeDecider.TOPOLOGY, Judgements.of(verdict, "a reason"));
@@ -35,7 +38,7 @@ class VerdictRecorderTest {
 
         // Then
         assertThat(decider.journalStore.notices().verdict()).isEmpty();
-        assertThat(decider.reported).isEmpty();
+        assertThat(alerts.reported).isEmpty();
     }
 
     @Test
@@ -54,7 +57,7 @@ class VerdictRecorderTest {
                     assertThat(stored.primary()).isEqualTo("pg2");
                     assertThat(stored.reason()).isEqualTo("a reason");
                 });
-        assertThat(decider.reported).isEmpty();
+        assertThat(alerts.reported).isEmpty();
     }
 
     /**
@@ -88,11 +91,13 @@ class VerdictRecorderTest {
         // When
         lasting(new Verdict.DiskFull());
         lasting(new Verdict.DiskFull());
+        await().until(() -> alerts.reported.size() == 1);
         lasting(new Verdict.Healthy());
 
         // Then
+        await().until(() -> alerts.reported.size() == 2);
         assertThat(decider.journalStore.notices().verdict()).isEmpty();
-        assertThat(decider.reported)
+        assertThat(alerts.reported)
                 .satisfiesExactly(
                         opened ->
                                 assertThat(opened)
@@ -118,8 +123,9 @@ class VerdictRecorderTest {
     void shouldResolveAnAlertThatAPredecessorRaised() {
         // Given
         lasting(new Verdict.ReadOnly());
+        await().until(() -> alerts.reported.size() == 1);
         VerdictRecorder successor =
-                new VerdictRecorder(decider.context, decider.journalStore, decider::nanos);
+                new VerdictRecorder(alerts.alerting(), decider.journalStore, decider::nanos);
         Judgement healthy = Judgements.of(new Verdict.Healthy(), "answers");
 
         // When
@@ -128,7 +134,8 @@ class VerdictRecorderTest {
         successor.update(FakeDecider.TOPOLOGY, healthy);
 
         // Then
-        assertThat(decider.reported.getLast())
+        await().until(() -> alerts.reported.size() == 2);
+        assertThat(alerts.reported.getLast())
                 .isInstanceOfSatisfying(
                         AlertResolved.class,
                         alert -> assertThat(alert.alert()).isEqualTo("read-only"));

@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.domain.Hold;
@@ -141,15 +142,17 @@ class VetoesTest {
         // Given
         DeciderFixture fixture = declaredFailed("");
         Topology topology = fixture.topology("pg1");
-        Refusals refusals = new Refusals(fixture.context, fixture.journalStore);
-        Refusals successors = new Refusals(fixture.context, fixture.journalStore);
+        Refusals refusals = new Refusals(fixture.alerting(), fixture.journalStore);
+        Refusals successors = new Refusals(fixture.alerting(), fixture.journalStore);
 
         // When
         refusals.report(topology.epoch(), Veto.ON_HOLD, "dead, but held", Map.of());
+        await().until(() -> fixture.reported.stream().anyMatch(AlertOpened.class::isInstance));
         successors.report(topology.epoch(), Veto.ON_HOLD, "dead, but held", Map.of());
         successors.clear();
 
         // Then
+        await().until(() -> fixture.reported.stream().anyMatch(AlertResolved.class::isInstance));
         assertThat(fixture.reported)
                 .filteredOn(AlertOpened.class::isInstance)
                 .singleElement()

@@ -185,7 +185,8 @@ public final class EvidenceBuilder {
             int count,
             long lastedMillis,
             @Nullable NodeState state) {
-        return seen(node, vantage, outcome, count, lastedMillis, null, state);
+        boolean missed = outcome == ProbeOutcome.REFUSED || outcome == ProbeOutcome.SILENT;
+        return seen(node, vantage, outcome, count, lastedMillis, missed ? lastedMillis : null, state);
     }
 
     public static NodeObserved seen(

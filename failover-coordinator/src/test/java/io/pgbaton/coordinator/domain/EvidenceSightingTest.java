@@ -40,9 +40,8 @@ class EvidenceSightingTest {
         assertThat(clocks.observations.at(nanos(2000)).of("pg1")).containsOnlyKeys("a");
     }
 
-    /** An older version of the monitor does not report how long it has missed the node. */
     @Test
-    void shouldUseTheOutcomesDurationIfNoMissedTimeIsReported() {
+    void shouldReportHowLongANodeHasBeenMissed() {
         // Given
         Evidence evidence =
                 new EvidenceBuilder().refused("pg1", 9, 700, "a").answered("pg1", "b").evidence();

@@ -151,7 +151,7 @@ class PoolEndpointsTest {
     }
 
     @Test
-    void shouldNotChangeTheSelectorWhileAPodOfAnOlderManifestRuns() throws IOException {
+    void shouldNotChangeTheSelectorWhileAPodNamesNoService() throws IOException {
         // Given
         pods.pods.put("p1", new PoolPod(true, null, false));
         answers("p0", false, "a", "b", "c");

@@ -45,7 +45,6 @@ class DemandTest {
         assertThat(demand.awaitsTurn("orders", now + Duration.ofSeconds(6).toNanos())).isFalse();
     }
 
-    /** A coordinator of version 0.5.0 does not name itself. */
     @Test
     void shouldPublishEveryProbeUnlessTheDeciderIsKnownToPoll() {
         assertThat(publishedInAMinute()).isEqualTo(PROBES_PER_MINUTE);

@@ -8,7 +8,6 @@ import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.events.AlertOpened;
-import io.pgbaton.events.AlertResolved;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
@@ -179,7 +178,7 @@ class GatewayIT {
 
             // When
             LAB.lab().kill(GATEWAY);
-            board.resolve(new AlertResolved(CLUSTER, "pg1", "drill", Instant.now()));
+            board.clear("pg1", "drill", Instant.now());
             LAB.lab().start(GATEWAY);
 
             // Then

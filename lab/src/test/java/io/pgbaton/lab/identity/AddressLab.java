@@ -56,11 +56,11 @@ record AddressLab(AdoptedLab cluster) {
         return catchThrowableOfType(LabFailure.class, () -> apply(yaml, options)).getMessage();
     }
 
-    /** Stores a file without any check, as the {@code apply} of an earlier release does. */
+    /** Stores a file without the checks of {@code apply}. */
     void storeUnchecked(String yaml) {
         cluster.etcd()
                 .put(
-                        Key.file(LabClusterFile.CLUSTER),
+                        Key.spec(LabClusterFile.CLUSTER),
                         new StoredSpec(yaml, "a test", Instant.now()));
     }
 

@@ -99,11 +99,7 @@ public record AgedObservation(NodeObserved seen, Duration age, Duration validity
      * neither.
      */
     public Duration missedFor() {
-        if (!missed()) {
-            return Duration.ZERO;
-        }
-        // An older monitor reports only how long the latest outcome has lasted.
         Long missing = seen.missingMillis();
-        return Duration.ofMillis(missing == null ? seen.outcomeAgeMillis() : missing);
+        return missed() && missing != null ? Duration.ofMillis(missing) : Duration.ZERO;
     }
 }

@@ -127,8 +127,7 @@ final class ClusterParts {
                         identities == null || restoration == null
                                 ? identities
                                 : restoration.applyTo(identities),
-                        value("topology", Topology.class),
-                        value("decider", Member.class));
+                        value("topology", Topology.class));
         return new ClusterView(
                 cluster,
                 revision,

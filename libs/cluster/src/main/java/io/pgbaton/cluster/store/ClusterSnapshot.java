@@ -60,10 +60,7 @@ public final class ClusterSnapshot {
     /** Returns the identified servers for a cluster file; null if servers are not identified. */
     public @Nullable KnownServers servers(ClusterSpec declared) {
         return KnownServers.of(
-                declared,
-                value(Key.identities(cluster)),
-                value(Key.topology(cluster)),
-                value(Key.decider(cluster)));
+                declared, value(Key.identities(cluster)), value(Key.topology(cluster)));
     }
 
     /** Returns a cluster file with each node at the address where it was last identified. */

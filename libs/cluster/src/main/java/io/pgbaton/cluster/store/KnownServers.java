@@ -25,14 +25,12 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
 
     /**
      * Returns the known servers, or null if servers are not identified: the cluster is not adopted,
-     * Patroni manages it, the identities are not recorded yet, or the decider is of a release that
-     * does not maintain them.
+     * Patroni manages it, or the identities are not recorded yet.
      */
     public static @Nullable KnownServers of(
             @Nullable ClusterSpec declared,
             @Nullable Identities identities,
-            @Nullable Topology topology,
-            @Nullable Member decider) {
+            @Nullable Topology topology) {
         if (declared == null
                 || identities == null
                 || topology == null
@@ -41,8 +39,7 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
         }
         // After a major upgrade the identities are those of the other side until they are replaced.
         boolean current = identities.nodes().containsKey(topology.primary());
-        boolean maintained = decider == null || Boolean.TRUE.equals(decider.identifiesServers());
-        return current && maintained ? new KnownServers(declared, identities, topology) : null;
+        return current ? new KnownServers(declared, identities, topology) : null;
     }
 
     /** Returns identities that accept the first server that answers at each declared address. */

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param id the configured instance name
  * @param address {@code host:port} of its HTTP interface, prefixed with {@code https://} for a
  *     health-monitor that uses HTTPS
- * @param identifiesServers true for a decider that maintains the identities of servers; null for
- *     earlier releases and for other processes
+ * @param identifiesServers true for a decider, and null for other processes. Without it, the
+ *     services of version 0.7.0 ignore the identities of servers
  * @param publicKey the key with which a health-monitor's observations in Kafka are verified; null
  *     if it signs none, and for other processes
  */

@@ -15,16 +15,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the stored texts by which services of different versions signal a state to each other. */
 class MixedVersionsTest {
 
-    /** {@link FailureForecast.Loss} as versions before 0.5.0 declare it. */
-    record OldLoss(String part, boolean harm, String then) {}
-
     @Test
-    void shouldRecognizeAMissingSuccessorThatAnOlderVersionStored() {
+    void shouldStoreAMissingSuccessorInItsOwnField() {
         // Given
-        String stored = Json.write(new OldLoss("pg1", true, "nobody takes over: pg2 is down"));
+        FailureForecast.Loss loss =
+                FailureForecast.Loss.withoutSuccessor("pg1", true, "pg2 is down");
 
         // When
-        FailureForecast.Loss read = Json.read(stored, FailureForecast.Loss.class);
+        FailureForecast.Loss read = Json.read(Json.write(loss), FailureForecast.Loss.class);
 
         // Then
         assertThat(read.noSuccessor()).isTrue();
@@ -33,35 +31,7 @@ class MixedVersionsTest {
     }
 
     @Test
-    void shouldStoreAMissingSuccessorSoThatBothVersionsCanReadIt() {
-        // Given
-        FailureForecast.Loss loss =
-                FailureForecast.Loss.withoutSuccessor("pg1", true, "pg2 is down");
-
-        // When
-        String stored = Json.write(loss);
-
-        // Then
-        assertThat(Json.read(stored, FailureForecast.Loss.class)).isEqualTo(loss);
-        assertThat(Json.read(stored, OldLoss.class))
-                .isEqualTo(new OldLoss("pg1", true, "no standby can be promoted: pg2 is down"));
-    }
-
-    @Test
-    void shouldStoreOtherLossesAsOlderVersionsDo() {
-        // Given
-        FailureForecast.Loss loss = new FailureForecast.Loss("pg2", false, "writes continue");
-
-        // When
-        String stored = Json.write(loss);
-
-        // Then
-        assertThat(stored).isEqualTo(Json.write(new OldLoss("pg2", false, "writes continue")));
-        assertThat(Json.read(stored, FailureForecast.Loss.class).noSuccessor()).isFalse();
-    }
-
-    @Test
-    void shouldStoreARetriedUpgradeStepAsOlderVersionsDo() {
+    void shouldMarkARetriedUpgradeStepWithItsStoredPrefix() {
         // Given
         MajorUpgrade begun = MajorUpgrade.request("id", "ann", Instant.EPOCH, 17, 18, "", "b", "a");
 

@@ -24,34 +24,15 @@ class KnownServersTest {
     private static final ClusterSpec MOVED = ClusterFiles.orders("pg%d", "10.9.0.%d", "");
     private static final Identities IDENTITIES =
             KnownServers.atDeclaredAddresses(BEFORE, Instant.EPOCH);
-    private static final Member DECIDER = new Member("c1", "c1:8082", Instant.EPOCH, true);
 
     @Test
     void I16_shouldKeepTheIdentifiedAddressesWhenTheFileChanges() {
         // When
         KnownServers known =
-                Objects.requireNonNull(
-                        KnownServers.of(MOVED, IDENTITIES, topology("pg1"), DECIDER));
+                Objects.requireNonNull(KnownServers.of(MOVED, IDENTITIES, topology("pg1")));
 
         // Then
         assertThat(known.effective()).isEqualTo(BEFORE);
-        assertThat(KnownServers.of(MOVED, IDENTITIES, topology("pg1"), null)).isEqualTo(known);
-    }
-
-    /**
-     * A decider of an earlier release uses the addresses in the cluster file, and does not record
-     * server restarts.
-     */
-    @Test
-    void shouldIgnoreTheIdentitiesWhileAnEarlierReleaseDecides() {
-        // Given
-        Member earlier =
-                Json.read(
-                        "{\"id\":\"c1\",\"address\":\"c1:8082\",\"since\":\"2026-01-01T00:00:00Z\"}",
-                        Member.class);
-
-        // When, then
-        assertThat(KnownServers.of(MOVED, IDENTITIES, topology("pg1"), earlier)).isNull();
     }
 
     @Test
@@ -60,8 +41,7 @@ class KnownServersTest {
                         KnownServers.of(
                                 ClusterFiles.orders("pg%d-18", "10.0.0.%d", ""),
                                 IDENTITIES,
-                                topology("pg1-18"),
-                                DECIDER))
+                                topology("pg1-18")))
                 .isNull();
     }
 

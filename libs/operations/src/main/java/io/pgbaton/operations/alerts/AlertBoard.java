@@ -60,13 +60,8 @@ public final class AlertBoard implements AutoCloseable {
         /** The alert is firing, with the given details. */
         record Open(AlertOpened alert) implements DesiredState {}
 
-        /**
-         * The alert is not firing.
-         *
-         * @param alwaysPublish whether to publish the resolution even if etcd has no record of the
-         *     alert
-         */
-        record Closed(AlertResolved alert, boolean alwaysPublish) implements DesiredState {}
+        /** The alert is not firing. */
+        record Closed(AlertResolved alert) implements DesiredState {}
     }
 
     /**
@@ -93,16 +88,11 @@ public final class AlertBoard implements AutoCloseable {
         enqueue(key(alert.subject(), alert.alert()), new DesiredState.Open(alert));
     }
 
-    /** Resolves an alert that the caller knows was firing, and always publishes the resolution. */
-    public void resolve(AlertResolved alert) {
-        enqueue(key(alert.subject(), alert.alert()), new DesiredState.Closed(alert, true));
-    }
-
     /** Marks an alert as not firing. Publishes a resolution only if the alert is stored in etcd. */
     public void clear(String subject, String alert, Instant at) {
         enqueue(
                 key(subject, alert),
-                new DesiredState.Closed(new AlertResolved(cluster, subject, alert, at), false));
+                new DesiredState.Closed(new AlertResolved(cluster, subject, alert, at)));
     }
 
     private Key<FiringAlert> key(String subject, String alert) {
@@ -113,9 +103,8 @@ public final class AlertBoard implements AutoCloseable {
         if (closed || (loaded && !pending.containsKey(key) && holds(key, desired))) {
             return;
         }
-        // A clear() must not replace a pending resolve(), whose event is always published.
-        if (!(desired instanceof DesiredState.Closed(var alert, boolean alwaysPublish)
-                && !alwaysPublish
+        // A repeated clear() keeps the time and the position of the first.
+        if (!(desired instanceof DesiredState.Closed
                 && pending.get(key) instanceof DesiredState.Closed)) {
             pending.remove(key);
             pending.put(key, desired);
@@ -131,8 +120,7 @@ public final class AlertBoard implements AutoCloseable {
         return switch (desired) {
             case DesiredState.Open(AlertOpened alert) ->
                     stored != null && stored.value().equals(firing(alert, stored.value().since()));
-            case DesiredState.Closed(AlertResolved alert, boolean alwaysPublish) ->
-                    stored == null && !alwaysPublish;
+            case DesiredState.Closed _ -> stored == null;
         };
     }
 
@@ -225,9 +213,7 @@ public final class AlertBoard implements AutoCloseable {
             unconfirmed.put(key, over);
             throw e;
         }
-        if (stored != null
-                || over.alwaysPublish()
-                || unconfirmed.get(key) instanceof DesiredState.Closed) {
+        if (stored != null || unconfirmed.get(key) instanceof DesiredState.Closed) {
             events.accept(over.alert());
         }
         done(key, over);

@@ -35,10 +35,7 @@ final class NodeRelease {
             NodeDialer dialer, ClusterSnapshot snapshot, ClusterSpec declared, Topology topology) {
         KnownServers servers =
                 KnownServers.of(
-                        declared,
-                        snapshot.value(Key.identities(snapshot.cluster())),
-                        topology,
-                        null);
+                        declared, snapshot.value(Key.identities(snapshot.cluster())), topology);
         this.spec = servers == null ? declared : servers.effective();
         this.topology = topology;
         this.dialer = new IdentifyingDialer(dialer, () -> servers);

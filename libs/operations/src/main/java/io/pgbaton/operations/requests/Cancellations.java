@@ -31,7 +31,7 @@ record Cancellations(RequestClient client) {
             throw RequestFailedException.invalid(
                     "operation is required: the ID of the operation to cancel, or switchover or restart for the current one");
         }
-        // A request by an older command or by the decider is not in the audit log, so it is named
+        // A request by the decider is not in the audit log, so it is named
         // by its type.
         OperationType named =
                 OperationType.labeled(target)

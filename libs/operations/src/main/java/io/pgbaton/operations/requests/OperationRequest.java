@@ -37,7 +37,7 @@ public sealed interface OperationRequest {
      * @param drainTimeout how long to wait for running transactions, such as {@code 10s}
      * @param terminate whether to terminate the transactions that outlast the wait
      * @param force true to proceed although a subscription can lose rows, or an undeclared standby
-     *     cannot follow. Otherwise null, because an older gateway rejects the field
+     *     cannot follow; otherwise null
      * @param epoch the epoch that the cluster must be in; null for any
      */
     record Switchover(

@@ -112,7 +112,7 @@ public final class MonitorClient implements AutoCloseable {
 
     /**
      * Asynchronously requests a monitor's observations of the clusters that have changed, to be
-     * sent as soon as its count of changes exceeds {@code changeCount}. An older monitor sends all.
+     * sent as soon as its count of changes exceeds {@code changeCount}.
      */
     public CompletableFuture<Answer> fetchAfter(
             String address, long changeCount, Duration timeout) {

@@ -225,8 +225,7 @@ public final class StatusReader {
                 KnownServers.of(
                         declared,
                         value(store, Key.identities(cluster)),
-                        value(store, Key.topology(cluster)),
-                        value(store, Key.decider(cluster)));
+                        value(store, Key.topology(cluster)));
         return servers == null ? declared : servers.effective();
     }
 

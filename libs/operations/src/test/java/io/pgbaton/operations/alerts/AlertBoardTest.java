@@ -99,16 +99,6 @@ class AlertBoardTest {
         assertThat(stored()).isEmpty();
     }
 
-    /** A decider of an earlier release opened the alert without storing it in etcd. */
-    @Test
-    void shouldPublishTheResolutionOfAnAlertThatWasNeverStored() {
-        // When
-        board.resolve(new AlertResolved("orders", "orders", "degraded", NOON));
-
-        // Then
-        await().untilAsserted(() -> assertThat(published).hasSize(1));
-    }
-
     @Test
     void shouldLoseNothingWhileEtcdIsDown() {
         // Given

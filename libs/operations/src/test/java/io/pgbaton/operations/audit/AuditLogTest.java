@@ -43,7 +43,7 @@ class AuditLogTest {
         submit(false);
 
         // When
-        store.put(KEY, RestartRequest.request("by an older command", "bob", null, false, NOW));
+        store.put(KEY, RestartRequest.request("not in the audit log", "bob", null, false, NOW));
 
         // Then
         assertThat(entries())

@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param report the pre-flight report; null until the checks have run
  * @param because the verdict for which the cluster file's policy requested the switchover; null if
  *     an operator requested it
- * @param drain how to treat running transactions; null to use the cluster file's policy. An older
- *     coordinator drops this field, and waits for 2 s
+ * @param drain how to treat running transactions; null to use the cluster file's policy
  * @param force true to only warn about subscriptions that can lose rows and about undeclared
  *     standbys; null to refuse the switchover because of them
  */

@@ -40,7 +40,7 @@ public sealed interface SiteNote {
      * @param paused whether the standby site's pools have paused, so that the active site may start
      *     the handover
      * @param deadlineMillis the Unix time, by the primary's clock, after which the active site must
-     *     not stop writes; null unless the pools have paused, and from versions before 0.7.0
+     *     not stop writes; null unless the pools have paused
      */
     record Request(
             String id,

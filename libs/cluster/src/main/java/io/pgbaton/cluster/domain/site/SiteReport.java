@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherAnswers whether any node of the other site responds
  * @param completeUntil the time up to which the standby site has all commits; null if unknown
  * @param lost the commits that only a replaced site had, and where they are saved, as lines of text
- * @param takeover whether the standby site could become active; null during a change of site, and
- *     in the report of an earlier release
+ * @param takeover whether the standby site could become active; null during a change of site
  */
 public record SiteReport(
         Instant at,
