@@ -17,8 +17,7 @@ import org.jboss.logging.Logger;
 /**
  * Makes streaming standbys use the replication role and password file of the cluster file, after
  * those have changed (docs/design/decisions/0135). A stream is interrupted only if the standby has
- * just logged in to the primary with the new values. Also updates the timeouts in the {@code
- * primary_conninfo} of an earlier release. Thread-safe.
+ * just logged in to the primary with the new values. Thread-safe.
  */
 final class ReplicationLoginChange {
     private static final Logger LOG = Logger.getLogger(ReplicationLoginChange.class);
@@ -38,9 +37,8 @@ final class ReplicationLoginChange {
         ClusterSpec.Replication login = access.spec().credentials().replication();
         try {
             String found = readConninfo(access, node);
-            boolean sameLogin = Conninfo.withLogin(found, login).equals(found);
-            if ((sameLogin && Conninfo.withTimeouts(found, login).equals(found))
-                    || ((sameLogin || canLogIn(access, node, topology.primary()))
+            if (Conninfo.withLogin(found, login).equals(found)
+                    || (canLogIn(access, node, topology.primary())
                             && update.setLogin(access, node, topology))) {
                 confirmed.put(node, login);
             }

@@ -55,18 +55,14 @@ public final class ConninfoUpdate {
 
     /**
      * Sets the role and password file with which a standby connects to the primary to those of the
-     * cluster file, and updates the timeouts of an earlier release.
+     * cluster file.
      *
      * @return false if the change is still outstanding
      */
     public boolean setLogin(NodeAccess access, String node, Topology topology)
             throws NodeException {
         ClusterSpec.Replication login = access.spec().credentials().replication();
-        return apply(
-                access,
-                node,
-                topology,
-                found -> Conninfo.withTimeouts(Conninfo.withLogin(found, login), login));
+        return apply(access, node, topology, found -> Conninfo.withLogin(found, login));
     }
 
     /** Computes a standby's new {@code primary_conninfo} from the current one. */

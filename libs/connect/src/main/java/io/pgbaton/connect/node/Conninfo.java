@@ -36,31 +36,15 @@ public final class Conninfo {
 
     private static final String TCP_TIMEOUT = " tcp_user_timeout=60000";
 
-    /** Matches the TCP timeout of any release. */
+    /** Matches the TCP timeout, whatever its value. */
     private static final Pattern ANY_TCP_TIMEOUT =
             Pattern.compile("(?<= keepalives_count=3) tcp_user_timeout=\\d+");
 
-    /** Matches the last parameter. Release 0.6.0 appends its own to that of a later release. */
+    /** Matches the last parameter, which a stored value may have twice. */
     private static final Pattern SENDER_OPTIONS =
             Pattern.compile("(?: options='--wal_sender_timeout=\\d+s(?:[^'\\\\]|\\\\.)*')+$");
 
     private Conninfo() {}
-
-    /**
-     * Returns a connection string of an earlier release with the current timeouts. A string that
-     * pgbaton did not write is returned as it is.
-     */
-    public static String withTimeouts(String conninfo, ClusterSpec.Replication replication) {
-        if (!LOGIN.matcher(conninfo).find()) {
-            return conninfo;
-        }
-        Matcher options = SENDER_OPTIONS.matcher(conninfo);
-        boolean current =
-                options.find()
-                        && options.group().contains(SENDER_TIMEOUT)
-                        && !options.group().contains("_timeout=3s");
-        return current ? conninfo : normalized(conninfo) + senderOptions(replication);
-    }
 
     private static String normalized(String conninfo) {
         return ANY_TCP_TIMEOUT
@@ -97,7 +81,8 @@ public final class Conninfo {
 
     /**
      * Returns whether two values name the same primary and login. They may differ in {@code
-     * hostaddr}, and in the database and the timeouts, in which earlier releases differ.
+     * hostaddr}, and in the database and the timeouts, because a standby may still have the value
+     * that an earlier version stored.
      */
     public static boolean same(String found, String wanted) {
         return comparable(found).equals(comparable(wanted));

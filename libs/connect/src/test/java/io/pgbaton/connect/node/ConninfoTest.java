@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.ClusterSpecReader;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -37,9 +37,8 @@ class ConninfoTest {
     }
 
     @Test
-    void shouldUpdateTheTimeoutsOfAnEarlierRelease() {
+    void shouldRecognizeAStoredValueWithOtherTimeouts() {
         // Given
-        ClusterSpec.Replication login = SPEC.credentials().replication();
         String current = Conninfo.of(SPEC, "pg2", "pg1");
         String earlier =
                 current.replace(" options='--wal_sender_timeout=60s'", "")
@@ -49,27 +48,21 @@ class ConninfoTest {
         assertThat(earlier).endsWith("dbname=postgres");
         assertThat(Conninfo.same(earlier, current)).isTrue();
         assertThat(Conninfo.same(earlier, Conninfo.of(SPEC, "pg2", "pg3"))).isFalse();
-        assertThat(Conninfo.withTimeouts(earlier, login)).isEqualTo(current);
-        assertThat(Conninfo.withTimeouts(current, login)).isEqualTo(current);
-        for (String before : List.of(earlier, current)) {
-            String ofRelease060 = before + " options='--wal_sender_timeout=3s'";
-            assertThat(Conninfo.same(ofRelease060, current)).isTrue();
-            assertThat(Conninfo.withTimeouts(ofRelease060, login)).isEqualTo(current);
-        }
-        assertThat(Conninfo.withTimeouts("", login)).isEmpty();
+        assertThat(Conninfo.same(earlier + " options='--wal_sender_timeout=3s'", current)).isTrue();
+        assertThat(Conninfo.same(current + " options='--wal_sender_timeout=3s'", current)).isTrue();
     }
 
     @Test
     void shouldKeepTheDeclaredServerOptionsBesideTheSenderTimeout() {
         // Given
-        ClusterSpec.Replication login =
-                new ClusterSpec.Replication("r", Path.of("/p"), Map.of("options", "-c a='b'"));
+        String yaml =
+                ClusterFiles.text(2, "pg%d", "pg%d", "")
+                        .replace("passFile:", "options: { options: \"-c a='b'\" }, passFile:");
 
         // When
-        String conninfo = Conninfo.withTimeouts("host=pg1 port=5432 user='r' passfile='/p'", login);
+        String conninfo = Conninfo.of(ClusterSpecReader.read(yaml, "cluster.yaml"), "pg2", "pg1");
 
         // Then
         assertThat(conninfo).endsWith(" options='--wal_sender_timeout=60s -c a=\\'b\\''");
-        assertThat(Conninfo.withTimeouts(conninfo, login)).isEqualTo(conninfo);
     }
 }

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /**
  * Finds server-wide timeouts that are so short that they disconnect healthy clients. Only {@code
- * pgbaton check} reports them: releases before 0.6.0 required such values, and an alert would stop
- * a rolling upgrade. Performs no I/O.
+ * pgbaton check} reports them: a server may still have such values from an earlier version, and an
+ * alert would stop a rolling upgrade. Performs no I/O.
  */
 public final class ClientTimeouts {
 
@@ -45,7 +45,7 @@ public final class ClientTimeouts {
         Duration sender = configured(settings, "wal_sender_timeout", "ms");
         if (isShort(sender)) {
             found.add(
-                    "wal_sender_timeout is %s: a logical replication consumer or pg_basebackup that pauses for longer is disconnected; set it only in the options of the standbys' primary_conninfo, as pgbaton does since 0.6.0"
+                    "wal_sender_timeout is %s: a logical replication consumer or pg_basebackup that pauses for longer is disconnected; set it only in the options of the standbys' primary_conninfo, as pgbaton does"
                             .formatted(Quantity.format(sender)));
         }
         return found.stream().map(text -> ReadinessFinding.weak(node, text)).toList();
