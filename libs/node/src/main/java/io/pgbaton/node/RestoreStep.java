@@ -186,8 +186,7 @@ final class RestoreStep {
 
     /**
      * Waits for the password secrets of pgbaton's roles, which the decider stores in etcd within
-     * seconds. Returns an empty map on timeout, because a decider of an earlier version never
-     * stores them.
+     * seconds. Returns an empty map on timeout.
      */
     private static Map<String, String> awaitSecrets(
             Store store, String cluster, Restoration restoration) {

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.operator.resource.BackupSpec;
 import io.pgbaton.operator.resource.RestoreSpec;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,16 +73,7 @@ spool-path=/tmp/pgbackrest-spool
         files.put(
                 "source.yaml",
                 ClusterFileText.of(blueprint, side, section(engine, Pods.SETUP, side.version())));
-        List<String> target = restore.targetOptions();
-        files.put("target", String.join("\n", target));
-        // Earlier images read only the time. They must fail for another target, instead of
-        // restoring other data.
-        boolean timeOnly = target.size() == (restore.time() == null ? 0 : 1);
-        files.put(
-                "time",
-                timeOnly
-                        ? Objects.requireNonNullElse(restore.time(), "")
-                        : Instant.EPOCH.toString());
+        files.put("target", String.join("\n", restore.targetOptions()));
         if (restore.optional()) {
             files.put("optional", "");
         }

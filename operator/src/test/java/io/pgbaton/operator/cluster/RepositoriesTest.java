@@ -99,16 +99,12 @@ class RepositoriesTest {
     }
 
     @Test
-    void shouldGiveAnEarlierImageOnlyATargetThatItUnderstands() {
+    void shouldWriteTheRecoveryTargetAsOneOptionPerLine() {
         assertThat(source("time: '2026-11-22T02:57:00Z'"))
-                .containsEntry("time", "2026-11-22T02:57:00Z")
                 .containsEntry("target", "--time=2026-11-22T02:57:00Z");
         assertThat(source("beforeXid: 700, timeline: 2"))
-                .containsEntry("time", "1970-01-01T00:00:00Z")
                 .containsEntry("target", "--before-xid=700\n--timeline=2");
-        assertThat(source("engine: pgbackrest"))
-                .containsEntry("time", "")
-                .containsEntry("target", "");
+        assertThat(source("engine: pgbackrest")).containsEntry("target", "");
         assertThatThrownBy(() -> source("restorePoint: \"a\\n--to=/\""))
                 .hasMessageContaining("spec.restore.restorePoint");
     }

@@ -97,7 +97,7 @@ public final class RestoreRequests {
                 parameters.requester().id(),
                 parameters.requester().author(),
                 requests.now(),
-                Restoration.untilFor(parameters.target()),
+                parameters.target().time(),
                 sealed,
                 sealed,
                 source,

@@ -22,13 +22,13 @@ class RestoreRequestsTest {
     private final MemoryStore store = new MemoryStore();
 
     @Test
-    void shouldNotLetAnEarlierVersionMistakeATransactionForTheEndOfTheArchive() {
+    void shouldKeepATransactionAsTheRecoveryTarget() {
         // When
         Restoration planned = plan();
 
         // Then
         assertThat(planned.recoveryTarget()).isEqualTo(TARGET);
-        assertThat(planned.until()).isEqualTo(Instant.EPOCH);
+        assertThat(planned.until()).isNull();
     }
 
     @Test

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * "Back in time"). An operator writes it in state {@link State#RUNNING} and may cancel it; the
  * decider completes it. While it runs, the decider makes no other decisions for the cluster.
  *
- * @param until the recovery target as versions without {@code target} read it; see {@link
- *     #untilFor}
+ * @param until the recovery target time; used only if {@code target} is null
  * @param timeline the timeline that the plan announced if {@code backup} is set, and otherwise the
  *     cluster's; 0 if unknown
  * @param replaced the cluster's timeline before the restore; 0 if it is unknown, or if the
@@ -31,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  * @param answer what the restore is waiting for, or how it ended; null if there is nothing to
  *     report
  * @param detours the periods discarded by this and earlier completed restores, oldest first
- * @param target the recovery target; null in a request of an earlier version
+ * @param target the recovery target; null in a request that was stored before version 0.7.0
  * @param backup the backup that the plan announced; null if the requester could not read the
  *     repository
- * @param result what was restored; null until all nodes have the restored data, and if a node of an
- *     earlier version did it
+ * @param result what was restored; null until all nodes have the restored data, and in a request
+ *     that was stored before version 0.7.0
  */
 public record Restoration(
         String id,
@@ -104,16 +103,6 @@ public record Restoration(
     @Override
     public boolean hasEnded() {
         return state != State.RUNNING;
-    }
-
-    /**
-     * Returns the value of {@code until} for a target. Earlier versions know only a time and the
-     * end of the archive, and omit {@code target} when they rewrite a request. For any other target
-     * they get a time that precedes every backup, so that the restore fails instead of returning
-     * other data.
-     */
-    public static @Nullable Instant untilFor(RecoveryTarget target) {
-        return target.equals(RecoveryTarget.at(target.time())) ? target.time() : Instant.EPOCH;
     }
 
     /** Returns the recovery target, whichever version wrote the request. */

@@ -65,15 +65,9 @@ class RestorationTest {
     }
 
     @Test
-    void shouldGiveEarlierVersionsOnlyATargetThatTheyUnderstand() {
+    void shouldUseTheTimeOfAStoredRequestThatHasNoTarget() {
         assertThat(order("02:00", 3, 3, null).recoveryTarget())
                 .isEqualTo(RecoveryTarget.at(at("02:00")));
-        assertThat(Restoration.untilFor(RecoveryTarget.LATEST)).isNull();
-        assertThat(Restoration.untilFor(RecoveryTarget.at(at("02:00")))).isEqualTo(at("02:00"));
-        assertThat(Restoration.untilFor(RecoveryTarget.LATEST.onTimeline(2)))
-                .isEqualTo(Instant.EPOCH);
-        assertThat(Restoration.untilFor(new RecoveryTarget(null, null, 700L, null, null)))
-                .isEqualTo(Instant.EPOCH);
     }
 
     @Test
