@@ -70,7 +70,7 @@ build_overlay() {
         /^        - pgbaton-declare$/ { inside = 1 }
         /^        name: declare$/ { inside = 0 }
         inside && $2 == "name:" { name = $3 }
-        inside && $1 == "value:" && name ~ /^(POSTGRES|PGBOUNCER|DATABASE|PGBATON_PLAIN)$/ { gsub(/"/, "", $2); print name "=" $2 }' "$objects")
+        inside && $1 == "value:" && name ~ /^(POSTGRES|PGBOUNCER|DATABASE)$/ { gsub(/"/, "", $2); print name "=" $2 }' "$objects")
     ((${#variables[@]} > 0)) || die "$OVERLAY has no init container 'declare', so its cluster file would never be applied"
     CLUSTER_FILE=$work/cluster.yaml
     env "${variables[@]}" bash k8s/images/pgbaton-cluster-file "$work/template" >"$CLUSTER_FILE"

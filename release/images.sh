@@ -126,7 +126,9 @@ prune_store() {
 }
 
 build_images() {
-    local base stage name tag
+    local base stage name tag test_tags=()
+    # The tests upgrade the chart to the same images under another tag.
+    [[ $option != --with-test-images ]] || test_tags=(retagged)
     base=localhost/debian:$(declare -f make_base | sha256sum | cut -c1-12)
     has_image "$base" || make_base "$base"
     has_image "localhost/${etcd##*/}" || import_image "localhost/${etcd##*/}" "$etcd"
@@ -141,10 +143,9 @@ build_images() {
     for name in pgbaton postgres patroni pgpool pgbouncer etcd kafka; do
         logged offline "${build[@]}" "${options[@]}" --target=$name .
         ids[$name]=$(built_image)
-        # The first tag is unique to the content, so that a changed image is rolled out. The plain version is for manual use. The manifests
-        # of versions 0.1.0 to 0.4.0 all name the tag 0.1.0, and must keep working with this archive.
+        # The first tag is unique to the content, so that a changed image is rolled out. The plain version is for manual use.
         tag=$version-$(buildah inspect --type=image "${ids[$name]}" | jq '.OCIv1 | .config, .rootfs' | sha256sum | cut -c1-12)
-        finish_image $name "$tag" "$version" 0.1.0
+        finish_image $name "$tag" "$version" "${test_tags[@]}"
         printf '  - { name: pgbaton/%s, newTag: %s }\n' $name "$tag" >>"$work/tags"
     done
     write_archive pgbaton-images.tar
@@ -203,7 +204,6 @@ build_test_images() {
     [[ ! -e $out/wal-g ]] || mv "$out/wal-g" "$work/extended-image/"
     derive_image postgres:extended "$work/extended-image"
     build_drivers_image
-    derive_image etcd:debian lab/kubernetes/debian-etcd
     build_versions_image
     write_archive test-images.tar
 }

@@ -68,11 +68,6 @@ spec:
             defaultMode: 0400
             sources:
               - secret: { name: pgbaton-receivers, optional: true }
-              # Version 0.2.0 stored the receiver's files in this secret.
-              - secret:
-                  name: pgbaton-passwords
-                  optional: true
-                  items: [{ key: on-call.url, path: on-call.url }, { key: on-call.secret, path: on-call.secret }]
         # The service's TLS certificate, and the token that authenticates HTTP requests between the services.
         - name: tls
           projected:

@@ -12,17 +12,6 @@ spec:
   ports:
     - { name: kafka, port: 9092 }
 ---
-# The bootstrap address of earlier versions. Kubernetes cannot make an existing Service headless.
-apiVersion: v1
-kind: Service
-metadata:
-  name: kafka
-  namespace: {{ .Release.Namespace }}
-spec:
-  selector: { app.kubernetes.io/name: kafka }
-  ports:
-    - { name: kafka, port: 9092 }
----
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Upgrades the chart and the images of an earlier version to this one while clients write. {@code
- * ./pgbaton test kubernetes --from COMMIT} builds that version and runs this class.
+ * Upgrades the chart and the images of the previous release to this version while clients write.
+ * {@code ./pgbaton test kubernetes --from COMMIT} builds that version and runs this class.
  */
 @Tag("long-rolling-upgrade")
 @Tag("on-earlier-chart")
@@ -36,10 +36,6 @@ class ChartUpgradeTest {
             metadata: { name: orders }
             spec: { database: orders, pools: 1, storage: { size: 1Gi }, resources: { cpu: 250m } }
             """;
-
-    /** The upgrade step in CHANGELOG.md, for a PgBouncer of version 0.5.0. */
-    private static final String MORE_CPU =
-            "spec: {containers: [{name: pgbouncer, resources: {requests: {cpu: 200m}}}]}";
 
     /** What psql reports when the only pool stops: its last message, EOF, a reset or a refusal. */
     private static final String POOL_STOPPED =
@@ -74,8 +70,6 @@ class ChartUpgradeTest {
         Instant began = Instant.now();
 
         // When
-        ORDERS.kubectl()
-                .run("patch", "pod", "orders-pool-0", "--subresource=resize", "-p", MORE_CPU);
         ChartRelease.helm("upgrade");
         ORDERS.awaitCondition("RestartPending", "True");
         ORDERS.awaitCondition("Healthy", "True");

@@ -160,7 +160,7 @@ abstract class OperatorLifecycleTest {
         int timeline = ORDERS.timeline();
 
         // When: the archive has the same images under this tag
-        ChartRelease.helm("upgrade", "--reuse-values", "--set=images.tag=0.1.0");
+        ChartRelease.helm("upgrade", "--reuse-values", "--set=images.tag=retagged");
 
         // Then
         ORDERS.awaitCondition("RestartPending", "True OperatorUpgraded");

@@ -11,8 +11,8 @@ abstract class OperatorSecretsTest extends OperatorApiFixture {
 
     @Test
     @Order(0)
-    void shouldUpdateTheAnnotationsOfAnEarlierVersionsObjectsWithTheChartsPermissions() {
-        // Given: version 0.5.0 does not protect these objects from ArgoCD's pruning
+    void shouldAddMissingAnnotationsToKeptObjectsWithTheChartsPermissions() {
+        // Given: objects that outlived their resource may lack the protection from ArgoCD's pruning
         String[] annotations = {
             "get",
             "secret/orders-passwords",

@@ -34,7 +34,7 @@ public record ControlPlaneCertificates(KubernetesObjects objects, Installation i
                         SERVICES,
                         subject(EtcdUsers.SERVICES, services),
                         KAFKA,
-                        subject(KAFKA, Stream.of("kafka", "kafka-broker")))
+                        subject(KAFKA, Stream.of("kafka-broker")))
                 .forEach((name, subject) ->
                         objects.updateSecret(
                                 installation.metadata(name),

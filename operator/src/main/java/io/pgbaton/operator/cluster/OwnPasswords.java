@@ -4,13 +4,11 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.objects.Blueprint;
-import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.objects.SecretData;
 import io.pgbaton.operator.objects.Secrets;
 import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BatonCluster;
 import io.pgbaton.operator.resource.NotAccepted;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,16 +26,12 @@ record OwnPasswords(KubernetesObjects objects, Blueprint blueprint) {
      * Returns the passwords that the cluster should have. They are generated for a cluster without
      * volumes, and otherwise only on request.
      *
-     * @throws NotAccepted if their Secret is missing, or a pod could not load new ones
+     * @throws NotAccepted if their Secret is missing
      */
     Map<String, String> wanted(Volumes volumes) {
         ObjectMeta metadata = blueprint.kept(blueprint.names().object(Secrets.PASSWORDS));
         Optional<Secret> existing = objects.findOwn(SecretData.secret(metadata, Map.of()));
         if (blueprint.resource().newPasswordsRequested()) {
-            // Without any Secret to start from, the pods cannot be replaced first.
-            if (existing.isPresent() || !mounted().isEmpty()) {
-                requireNoPodMounts(metadata.getName());
-            }
             existing.ifPresent(secret -> objects.client().resource(secret).delete());
             Map<String, String> passwords = generate(metadata);
             objects.annotate(blueprint.resource(), BatonCluster.NEW_PASSWORDS, null);
@@ -67,32 +61,5 @@ record OwnPasswords(KubernetesObjects objects, Blueprint blueprint) {
                 .resource(SecretData.secret(metadata, passwords).edit().withImmutable(true).build())
                 .create();
         return passwords;
-    }
-
-    /**
-     * Pods of earlier versions mount the immutable Secret itself, which a kubelet never reads
-     * again.
-     */
-    private void requireNoPodMounts(String secret) {
-        Names names = blueprint.names();
-        List<String> outdated =
-                objects
-                        .pods(names.namespace(), Map.of(Names.CLUSTER_LABEL, names.cluster()))
-                        .stream()
-                        .filter(pod ->
-                                pod.getSpec().getVolumes().stream()
-                                        .anyMatch(volume ->
-                                                volume.getSecret() != null
-                                                        && secret.equals(
-                                                                volume.getSecret()
-                                                                        .getSecretName())))
-                        .map(pod -> pod.getMetadata().getName())
-                        .toList();
-        if (!outdated.isEmpty()) {
-            throw new NotAccepted(
-                    "PodsOutdated",
-                    "these pods are from an earlier version, and cannot load new passwords: %s; delete them one at a time, each after the previous one is ready again"
-                            .formatted(String.join(", ", outdated)));
-        }
     }
 }
