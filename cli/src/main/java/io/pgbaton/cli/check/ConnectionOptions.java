@@ -150,7 +150,7 @@ final class ConnectionOptions {
 
     /**
      * Returns whether the arguments are a list of hosts, as in {@code check db1,db2}. Unlike psql,
-     * this command keeps that form for compatibility.
+     * this command accepts that form.
      */
     private boolean isHostList() {
         String text = String.join(" ", arguments).strip();

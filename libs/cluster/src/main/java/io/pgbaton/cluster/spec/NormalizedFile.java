@@ -4,8 +4,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A parsed cluster or receiver file, with its text normalized so that every version of pgbaton can
- * read it. Users, templates and web pages produce unambiguous variants such as {@code port:
+ * A parsed cluster or receiver file, with its text normalized so that it can be read without
+ * corrections. Users, templates and web pages produce unambiguous variants such as {@code port:
  * "5432"}, {@code promotable: True} or a no-break space, which are corrected. A text that is
  * already valid is not corrected.
  *

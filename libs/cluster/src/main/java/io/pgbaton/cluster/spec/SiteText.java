@@ -6,8 +6,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * Produces the form in which one site stores the file of a two-site cluster. It names the local
- * site, and uses an engine name that versions without site support do not know. Those versions then
- * leave the cluster alone, instead of treating remote nodes as voters.
+ * site, and has its own engine name, which is part of the stored format.
  */
 public final class SiteText {
     /** The name of the streaming engine in the stored file of a two-site cluster. */

@@ -118,15 +118,13 @@ public final class Grants {
         Grant checkpoint = parse("grant pg_checkpoint to ${control}", credentials).getFirst();
         return all(credentials).stream()
                 .filter(grant ->
-                        !isFurther(grant) && !isOptional(grant) && !grant.equals(checkpoint))
+                        !isRecommended(grant) && !isOptional(grant) && !grant.equals(checkpoint))
                 .toList();
     }
 
-    /**
-     * Returns the recommended grants that the first release's {@code grants.sql} did not include.
-     */
-    public static List<Grant> addedSinceFirstRelease(ClusterSpec.Credentials credentials) {
-        return all(credentials).stream().filter(Grants::isFurther).toList();
+    /** Returns the grants that are recommended, but not required to adopt a cluster. */
+    public static List<Grant> recommended(ClusterSpec.Credentials credentials) {
+        return all(credentials).stream().filter(Grants::isRecommended).toList();
     }
 
     /**
@@ -144,7 +142,7 @@ public final class Grants {
                 .toList();
     }
 
-    private static boolean isFurther(Grant grant) {
+    private static boolean isRecommended(Grant grant) {
         return grant.statement().contains("pg_hba_file_rules")
                 || grant.statement().contains("pg_ls_waldir");
     }

@@ -162,7 +162,7 @@ public final class FitnessReader {
         needed.retainAll(Grants.neededToChange(roles));
         List<String> useful = new ArrayList<>(facts.lacking());
         useful.removeAll(needed);
-        for (Grants.Grant grant : Grants.addedSinceFirstRelease(roles)) {
+        for (Grants.Grant grant : Grants.recommended(roles)) {
             if (!session.query("select " + grant.check(), timeout).isTrue()) {
                 useful.add(grant.statement());
             }

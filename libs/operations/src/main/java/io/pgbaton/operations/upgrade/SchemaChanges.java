@@ -31,8 +31,8 @@ record SchemaChanges(
         int clients) {
 
     /**
-     * The query for an upgrade that an earlier release of pgbaton started. That release's functions
-     * detect less, and are left in place.
+     * The query for a side that has no stored baseline of its catalogs, because an earlier version
+     * of pgbaton started the upgrade. It detects fewer differences.
      */
     private static final String LEGACY_QUERY =
             "select name, sum from pgbaton_upgrade.changes() where name <> 'event trigger pgbaton_upgrade'";

@@ -47,8 +47,8 @@ public record SideSlots(List<Slot> slots, String held) {
             """;
 
     /**
-     * Tests whether {@code pgbaton_upgrade.following()} exists. An earlier release of pgbaton did
-     * not install it.
+     * Tests whether {@code pgbaton_upgrade.following()} exists. The functions that were stored when
+     * the upgrade started may not include it.
      */
     private static final String HAS_FOLLOWING_FUNCTION =
             "select to_regprocedure('pgbaton_upgrade.following()') is not null";

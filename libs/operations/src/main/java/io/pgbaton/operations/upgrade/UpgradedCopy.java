@@ -97,7 +97,7 @@ public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
             String superuser = server.awaitReadyAndQuery(known, SUPERUSER);
             IsolatedServerConfig.write(copy.resolve("postgresql.auto.conf"), "");
             removeAttverOptions(server, superuser);
-            // The functions of an earlier release of pgbaton did not record any settings.
+            // The functions that were stored when the upgrade started may record no settings.
             return new Replayed(
                     superuser, server.tryQuery(superuser, "postgres", NEEDS).orElse(""));
         }

@@ -70,9 +70,7 @@ class GrantsTest {
     void shouldNotRequireWhatOnlyTheCurrentScriptGrants() {
         // When
         List<Grants.Grant> grants =
-                Stream.concat(
-                                Grants.of(ROLES).stream(),
-                                Grants.addedSinceFirstRelease(ROLES).stream())
+                Stream.concat(Grants.of(ROLES).stream(), Grants.recommended(ROLES).stream())
                         .toList();
 
         // Then

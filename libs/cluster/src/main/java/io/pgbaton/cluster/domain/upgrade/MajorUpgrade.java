@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param answer what the upgrade is waiting for, or how it ended; null if there is nothing to
  *     report
  * @param agreed the names of the differences between the sides that the operator accepted for the
- *     switch; null in a request written by an earlier release
+ *     switch; null in a request that an earlier version stored
  */
 public record MajorUpgrade(
         String id,
