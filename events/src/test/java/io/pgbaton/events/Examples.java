@@ -34,7 +34,9 @@ final class Examples {
                             state(),
                             new NodeObserved.Heartbeat(
                                     1, HeartbeatOutcome.COMMITTED, 60_000, "a detail", 500L),
-                            250L);
+                            250L,
+                            null,
+                            null);
             case POOL_OBSERVED ->
                     new PoolObserved(
                             C,

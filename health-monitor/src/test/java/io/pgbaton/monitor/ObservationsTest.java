@@ -80,6 +80,10 @@ class ObservationsTest {
                 null,
                 1,
                 null,
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 }

@@ -149,6 +149,10 @@ class EvidenceFeedTest {
                 null,
                 1.0,
                 null,
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 
@@ -207,6 +211,6 @@ class EvidenceFeedTest {
                 List.of(
                         new NodeObserved(
                                 "orders", "a", "pg1", at, outcome, WALL, 0, 1, null, 1.0, null,
-                                state)));
+                                state, null, null, null, null)));
     }
 }

@@ -70,6 +70,10 @@ class ObservationAuthenticatorTest {
                         null,
                         1.0,
                         null,
+                        null,
+                        null,
+                        null,
+                        null,
                         null);
         return authenticator.accept(seen, vantage, at, signedWith::equals);
     }

@@ -140,6 +140,10 @@ class ObservationPullTest {
                 700L,
                 1.0,
                 "no answer",
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 }

@@ -41,6 +41,7 @@ public final class SeenCluster {
             @Nullable Long missing,
             @Nullable NodeState state) {
         return new NodeObserved(
-                "orders", vantage, node, NOW, how, NOW, 9000, 9, missing, 1.0, null, state);
+                "orders", vantage, node, NOW, how, NOW, 9000, 9, missing, 1.0, null, state, null,
+                null, null, null);
     }
 }

@@ -186,7 +186,7 @@ public final class DeciderFixture {
         NodeObserved seen =
                 new NodeObserved(
                         "orders", vantage, node, NOW, outcome, NOW, 9000, 9, missing, 1.0, null,
-                        state);
+                        state, null, null, null, null);
         return new AgedObservation(seen, Duration.ZERO);
     }
 
@@ -251,6 +251,9 @@ public final class DeciderFixture {
                 state.receiver(),
                 state.senders(),
                 Map.of(),
+                null,
+                null,
+                null,
                 null);
     }
 
@@ -274,7 +277,9 @@ public final class DeciderFixture {
                 List.of(),
                 Map.of(),
                 3600.0,
-                true);
+                true,
+                null,
+                null);
     }
 
     private static NodeState state(
@@ -298,6 +303,9 @@ public final class DeciderFixture {
                 receiver,
                 senders,
                 Map.of(),
+                null,
+                null,
+                null,
                 null);
     }
 

@@ -159,7 +159,11 @@ class AsyncDataLossEstimateTest {
                                                 null,
                                                 1.0,
                                                 null,
-                                                state),
+                                                state,
+                                                null,
+                                                null,
+                                                null,
+                                                null),
                                         Duration.ZERO))));
         return new Evidence(observations);
     }
@@ -170,6 +174,6 @@ class AsyncDataLossEstimateTest {
             @org.jspecify.annotations.Nullable String received) {
         return new NodeState(
                 standby, 1, written, received, received, false, false, "", null, "7000", 170011,
-                List.of(), null, List.of(), Map.of(), null);
+                List.of(), null, List.of(), Map.of(), null, null, null, null);
     }
 }

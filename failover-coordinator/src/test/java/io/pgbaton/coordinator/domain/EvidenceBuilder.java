@@ -186,7 +186,8 @@ public final class EvidenceBuilder {
             long lastedMillis,
             @Nullable NodeState state) {
         boolean missed = outcome == ProbeOutcome.REFUSED || outcome == ProbeOutcome.SILENT;
-        return seen(node, vantage, outcome, count, lastedMillis, missed ? lastedMillis : null, state);
+        return seen(
+                node, vantage, outcome, count, lastedMillis, missed ? lastedMillis : null, state);
     }
 
     public static NodeObserved seen(
@@ -209,7 +210,11 @@ public final class EvidenceBuilder {
                 missingMillis,
                 1.0,
                 null,
-                state);
+                state,
+                null,
+                null,
+                null,
+                null);
     }
 
     private static NodeObserved with(
@@ -240,7 +245,8 @@ public final class EvidenceBuilder {
                 seen.state(),
                 heartbeat,
                 stalledMillis,
-                logins);
+                logins,
+                null);
     }
 
     public static NodeState primary() {
@@ -283,7 +289,10 @@ public final class EvidenceBuilder {
                 new NodeState.Receiver("streaming", "10.0.0.1", 5432, "slot", 10L),
                 List.of(),
                 Map.of(),
-                lagSeconds);
+                lagSeconds,
+                null,
+                null,
+                null);
     }
 
     /**
@@ -298,6 +307,6 @@ public final class EvidenceBuilder {
             boolean standby, boolean readOnly, NodeState.@Nullable Receiver receiver) {
         return new NodeState(
                 standby, 1, null, null, null, false, readOnly, "", null, "7000", 170011, List.of(),
-                receiver, List.of(), Map.of(), null);
+                receiver, List.of(), Map.of(), null, null, null, null);
     }
 }

@@ -253,6 +253,9 @@ class PreflightBoundsTest {
                         null,
                         List.of(senders),
                         Map.of(),
+                        null,
+                        null,
+                        null,
                         null),
                 "a");
     }
@@ -276,6 +279,9 @@ class PreflightBoundsTest {
                         new NodeState.Receiver(status, "10.0.0.1", 5432, "pgbaton_3_" + node, 10L),
                         List.of(),
                         Map.of(),
+                        null,
+                        null,
+                        null,
                         null),
                 "a");
     }

@@ -360,6 +360,9 @@ class PreflightTest {
                 null,
                 List.copyOf(senders),
                 Map.of(),
+                null,
+                null,
+                null,
                 null);
     }
 
@@ -381,7 +384,10 @@ class PreflightTest {
                 new NodeState.Receiver("streaming", "10.0.0.1", 5432, slot, 10L),
                 List.of(),
                 Map.of(),
-                0.1);
+                0.1,
+                null,
+                null,
+                null);
     }
 
     private static ClusterSpec withPool(ClusterSpec spec) {

@@ -72,6 +72,10 @@ public final class TwoClocks {
                 at,
                 1.0,
                 null,
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 

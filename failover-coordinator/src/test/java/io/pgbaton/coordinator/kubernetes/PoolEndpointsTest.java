@@ -237,6 +237,10 @@ class PoolEndpointsTest {
                             Map.of(),
                             List.of(),
                             null,
+                            null,
+                            null,
+                            null,
+                            null,
                             null));
         }
     }

@@ -98,7 +98,8 @@ class LimitRestartsTest {
                         Map.of(),
                         null,
                         false,
-                        paused);
+                        paused,
+                        null);
         NodeObserved observed =
                 new NodeObserved(
                         "orders",
@@ -112,7 +113,11 @@ class LimitRestartsTest {
                         null,
                         1,
                         null,
-                        state);
+                        state,
+                        null,
+                        null,
+                        null,
+                        null);
         seen.put(node, Map.of("a", new AgedObservation(observed, Duration.ZERO)));
     }
 

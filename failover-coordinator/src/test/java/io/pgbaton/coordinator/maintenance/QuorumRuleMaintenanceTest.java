@@ -217,6 +217,9 @@ class QuorumRuleMaintenanceTest {
                         null,
                         senders,
                         Map.of(),
+                        null,
+                        null,
+                        null,
                         null);
         return DeciderFixture.seen("pg1", state);
     }

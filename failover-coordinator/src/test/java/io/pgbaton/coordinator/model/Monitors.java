@@ -52,7 +52,11 @@ final class Monitors {
                 up ? null : LONG,
                 1,
                 null,
-                up ? state(world, node) : null);
+                up ? state(world, node) : null,
+                null,
+                null,
+                null,
+                null);
     }
 
     private static NodeState state(World world, int node) {
@@ -75,7 +79,8 @@ final class Monitors {
                 Map.of(),
                 null,
                 false,
-                now.limitTooLow());
+                now.limitTooLow(),
+                null);
     }
 
     private static NodeState.@Nullable Receiver receiver(World world, Node now) {

@@ -88,7 +88,11 @@ final class PatroniKeys {
                         null,
                         1.0,
                         null,
-                        state);
+                        state,
+                        null,
+                        null,
+                        null,
+                        null);
         return new Evidence(
                 Map.of(member, Map.of("a", new AgedObservation(observed, Duration.ofMillis(10)))));
     }
@@ -110,6 +114,9 @@ final class PatroniKeys {
                 null,
                 List.of(senders),
                 Map.of(),
+                null,
+                null,
+                null,
                 null);
     }
 

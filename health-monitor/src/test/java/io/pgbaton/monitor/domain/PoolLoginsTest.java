@@ -111,6 +111,10 @@ class PoolLoginsTest {
                 Map.of("orders", "10.0.0.1:5432"),
                 List.of(),
                 null,
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 

@@ -136,13 +136,16 @@ class SignificantChangeTest {
                 null,
                 primary("0/10"),
                 new NodeObserved.Heartbeat(1, outcome, ageMillis),
-                ageMillis);
+                ageMillis,
+                null,
+                null);
     }
 
     private static NodeObserved observed(ProbeOutcome outcome, @Nullable NodeState state) {
         Instant now = Instant.EPOCH;
         return new NodeObserved(
-                "orders", "a", "pg1", now, outcome, now, 0, 1, null, 1.0, null, state);
+                "orders", "a", "pg1", now, outcome, now, 0, 1, null, 1.0, null, state, null, null,
+                null, null);
     }
 
     private static NodeState primary(String lsn, Sender... senders) {
@@ -174,6 +177,9 @@ class SignificantChangeTest {
                 receiver,
                 senders,
                 Map.of("a", Instant.EPOCH),
+                null,
+                null,
+                null,
                 null);
     }
 
@@ -188,6 +194,10 @@ class SignificantChangeTest {
                 Map.of("orders", "h:1"),
                 servers,
                 "PgBouncer",
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 }

@@ -37,6 +37,9 @@ class StandbyProgressTest {
                 null,
                 List.of(),
                 Map.of("a", Instant.EPOCH, "b", Instant.ofEpochSecond(heartbeat)),
+                null,
+                null,
+                null,
                 null);
     }
 

@@ -254,6 +254,9 @@ class MeasurementTest {
                         null,
                         List.of(),
                         Map.of(),
+                        null,
+                        null,
+                        null,
                         null);
         NodeObserved seen =
                 new NodeObserved(
@@ -268,7 +271,11 @@ class MeasurementTest {
                         null,
                         1,
                         null,
-                        state);
+                        state,
+                        null,
+                        null,
+                        null,
+                        null);
         return Map.of("a:8081", new MonitorReport(List.of(seen), List.of(), null));
     }
 

@@ -53,6 +53,10 @@ final class SimulatedPrimaryFailure {
                 BEYOND_ALL_TIMEOUTS.toMillis(),
                 seen.latencyMillis(),
                 null,
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 
@@ -95,6 +99,8 @@ final class SimulatedPrimaryFailure {
                         state.limitTooLow(),
                         state.logicalDecoding()),
                 seen.heartbeat(),
-                BEYOND_ALL_TIMEOUTS.toMillis());
+                BEYOND_ALL_TIMEOUTS.toMillis(),
+                null,
+                null);
     }
 }

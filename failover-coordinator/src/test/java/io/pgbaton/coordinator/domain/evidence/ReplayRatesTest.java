@@ -87,6 +87,9 @@ class ReplayRatesTest {
                         null,
                         List.of(),
                         Map.of(),
+                        null,
+                        null,
+                        null,
                         null),
                 nanos());
     }

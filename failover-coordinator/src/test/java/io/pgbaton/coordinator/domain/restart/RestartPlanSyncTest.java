@@ -195,6 +195,9 @@ class RestartPlanSyncTest {
                         receiver,
                         List.of(),
                         Map.of(),
+                        null,
+                        null,
+                        null,
                         null),
                 "a");
     }

@@ -151,7 +151,11 @@ public final class PgBouncerObserver implements PoolObserver {
                     Map.of(),
                     List.of(),
                     null,
-                    e.getMessage());
+                    e.getMessage(),
+                    null,
+                    null,
+                    null,
+                    null);
         }
     }
 

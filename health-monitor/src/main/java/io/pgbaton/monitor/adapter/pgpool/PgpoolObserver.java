@@ -103,7 +103,10 @@ public final class PgpoolObserver implements PoolObserver {
                 used,
                 null,
                 detail,
-                remarks.isEmpty() ? null : remarks);
+                remarks.isEmpty() ? null : remarks,
+                null,
+                null,
+                null);
     }
 
     /** Does nothing, because no connection stays open between checks. */

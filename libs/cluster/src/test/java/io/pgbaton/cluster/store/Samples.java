@@ -154,7 +154,8 @@ public final class Samples {
             String vantage, String node, ProbeOutcome outcome, @Nullable NodeState state) {
         Instant at = NOW.minusMillis(200);
         return new NodeObserved(
-                "orders", vantage, node, at, outcome, at, 0, 1, null, 1.5, null, state);
+                "orders", vantage, node, at, outcome, at, 0, 1, null, 1.5, null, state, null, null,
+                null, null);
     }
 
     public static NodeState primary() {
@@ -200,7 +201,10 @@ public final class Samples {
                 receiver,
                 senders,
                 Map.of(),
-                lag);
+                lag,
+                null,
+                null,
+                null);
     }
 
     public static PoolObserved pool(String vantage, String target, List<String> paused) {
@@ -214,6 +218,10 @@ public final class Samples {
                 Map.of("orders", target),
                 List.of(target),
                 "PgBouncer 1.24.1",
+                null,
+                null,
+                null,
+                null,
                 null);
     }
 }

@@ -196,6 +196,10 @@ class OutboxTest {
                         Map.of(),
                         List.of(),
                         null,
+                        null,
+                        null,
+                        null,
+                        null,
                         null));
     }
 

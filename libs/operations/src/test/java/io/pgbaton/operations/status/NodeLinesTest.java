@@ -63,7 +63,22 @@ class NodeLinesTest {
 
     private static NodeObserved seen(String node, NodeState state) {
         return new NodeObserved(
-                "orders", "a", node, NOW, ProbeOutcome.ANSWERED, NOW, 0, 1, null, 1.0, null, state);
+                "orders",
+                "a",
+                node,
+                NOW,
+                ProbeOutcome.ANSWERED,
+                NOW,
+                0,
+                1,
+                null,
+                1.0,
+                null,
+                state,
+                null,
+                null,
+                null,
+                null);
     }
 
     private static NodeState state(
@@ -88,6 +103,9 @@ class NodeLinesTest {
                 receiver,
                 senders,
                 Map.of("a", heartbeat),
-                age);
+                age,
+                null,
+                null,
+                null);
     }
 }

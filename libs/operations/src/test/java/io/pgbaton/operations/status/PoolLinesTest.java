@@ -62,6 +62,9 @@ class PoolLinesTest {
                 List.of(),
                 null,
                 null,
-                remarks);
+                remarks,
+                null,
+                null,
+                null);
     }
 }
