@@ -144,7 +144,6 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
                 List.of(
                         "kafka.tools.StorageTool",
                         "format",
-                        "--release-version=4.1",
                         "--cluster-id=" + CLUSTER_ID,
                         "--config=" + properties));
         Commands.run(command.toArray(String[]::new));
