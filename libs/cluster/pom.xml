@@ -90,8 +90,10 @@
                 <include>io/pgbaton/cluster/spec/MinimalFile.class</include>
                 <include>io/pgbaton/cluster/store/MemoryStore*.class</include>
                 <include>io/pgbaton/cluster/store/Samples.class</include>
+                <include>io/pgbaton/cluster/store/StoredSamples*.class</include>
                 <include>io/pgbaton/cluster/tls/NewCertificate*.class</include>
                 <include>io/pgbaton/cluster/waiting/*.class</include>
+                <include>stored/**</include>
               </includes>
             </configuration>
           </execution>

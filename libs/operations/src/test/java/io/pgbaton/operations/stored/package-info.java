@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.operations.stored;
+
+import org.jspecify.annotations.NullMarked;
