@@ -51,16 +51,20 @@ class ArchitectureTest {
 
         @Override
         public Set<Location> get(Class<?> test) {
-            try (Stream<Path> directories =
-                    Files.walk(Path.of("..").toAbsolutePath().normalize(), 2)) {
-                return directories
-                        .map(directory -> directory.resolve("target/classes"))
-                        .filter(Files::isDirectory)
-                        .map(Location::of)
-                        .collect(Collectors.toSet());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return compiled("classes");
+        }
+    }
+
+    /** Returns the directories with this name in the modules' build output. */
+    static Set<Location> compiled(String name) {
+        try (Stream<Path> directories = Files.walk(Path.of("..").toAbsolutePath().normalize(), 2)) {
+            return directories
+                    .map(directory -> directory.resolve("target").resolve(name))
+                    .filter(Files::isDirectory)
+                    .map(Location::of)
+                    .collect(Collectors.toSet());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
