@@ -117,7 +117,7 @@ elif [[ $selection != core ]] || can_isolate; then
     require_lab
     mode=toolbox
 else
-    say "without privileges, this runs the static checks, the unit tests, the model and the demo"
+    say "without privileges, this runs the static checks, the unit tests and the demo"
     mode=unprivileged options+=(--unprivileged)
     choose_unprivileged_home
     check_unprivileged_home
