@@ -34,6 +34,19 @@ public record FailureForecast(Epoch epoch, List<Loss> losses) {
 
         private static final String NO_SUCCESSOR = "no standby can be promoted: ";
 
+        /**
+         * The prefix of {@code then} that versions before 0.5.0 store instead of {@code
+         * noSuccessor}.
+         */
+        private static final String OLD_NO_SUCCESSOR = "nobody takes over: ";
+
+        public Loss {
+            if (then.startsWith(OLD_NO_SUCCESSOR)) {
+                then = NO_SUCCESSOR + then.substring(OLD_NO_SUCCESSOR.length());
+                noSuccessor = true;
+            }
+        }
+
         public Loss(String part, boolean harm, String then) {
             this(part, harm, then, false);
         }
