@@ -2,9 +2,9 @@ package io.pgbaton.monitor;
 
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.ProbeOutcome;
+import io.pgbaton.monitor.adapter.Clock;
 import io.pgbaton.monitor.adapter.postgres.NodeObserver;
 import io.pgbaton.monitor.domain.Cadence;
-import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.HeartbeatRun;
 import io.pgbaton.monitor.domain.LoginRun;
 import io.pgbaton.monitor.domain.OutcomeRun;

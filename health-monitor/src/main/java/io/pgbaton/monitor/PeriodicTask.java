@@ -1,7 +1,7 @@
 package io.pgbaton.monitor;
 
 import io.pgbaton.cluster.time.MainLoops;
-import io.pgbaton.monitor.domain.Clock;
+import io.pgbaton.monitor.adapter.Clock;
 import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 

@@ -1,11 +1,11 @@
 package io.pgbaton.monitor;
 
 import io.pgbaton.cluster.spec.ClusterSpec.PoolType;
+import io.pgbaton.monitor.adapter.Clock;
+import io.pgbaton.monitor.adapter.PoolObserver;
 import io.pgbaton.monitor.adapter.pgbouncer.PgBouncerObserver;
 import io.pgbaton.monitor.adapter.pgpool.PgpoolObserver;
 import io.pgbaton.monitor.domain.Cadence;
-import io.pgbaton.monitor.domain.Clock;
-import io.pgbaton.monitor.domain.PoolObserver;
 import io.pgbaton.monitor.domain.WatchPlan.PoolTarget;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.pgbaton.monitor;
 
-import io.pgbaton.monitor.domain.Clock;
+import io.pgbaton.monitor.adapter.Clock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

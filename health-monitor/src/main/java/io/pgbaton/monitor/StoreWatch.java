@@ -3,7 +3,7 @@ package io.pgbaton.monitor;
 import io.pgbaton.cluster.store.Registration;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Store.StoreHealth;
-import io.pgbaton.monitor.domain.Clock;
+import io.pgbaton.monitor.adapter.Clock;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 

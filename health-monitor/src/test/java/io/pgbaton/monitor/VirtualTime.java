@@ -1,7 +1,7 @@
 package io.pgbaton.monitor;
 
+import io.pgbaton.monitor.adapter.Clock;
 import io.pgbaton.monitor.adapter.postgres.Background;
-import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.Stalls;
 import java.time.Duration;
 import java.time.Instant;

@@ -34,6 +34,8 @@ final class NoInputOutput extends ArchCondition<JavaClass> {
                     java\\.(lang|math|nio\\.charset|text|util|util\\.(function|regex|stream))\\.[A-Z].*
                     | java\\.time\\..*
                     | java\\.util\\.concurrent\\.(Concurrent|atomic\\.).*
+                    | java\\.net\\.(IDN\\.toASCII|InetAddress\\.(getHostAddress|ofLiteral))\\(.*
+                    | com\\.cronutils\\..*
                     | \\[.*\\.clone\\(\\)
                     """,
                     Pattern.COMMENTS);

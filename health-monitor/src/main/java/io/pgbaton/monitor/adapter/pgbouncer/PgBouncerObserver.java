@@ -13,7 +13,7 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
-import io.pgbaton.monitor.domain.PoolObserver;
+import io.pgbaton.monitor.adapter.PoolObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

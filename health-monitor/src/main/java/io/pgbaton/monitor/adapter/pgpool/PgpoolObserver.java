@@ -10,7 +10,7 @@ import io.pgbaton.connect.pcp.Pcp;
 import io.pgbaton.connect.pcp.PcpFailure;
 import io.pgbaton.connect.pcp.PgpoolSettings;
 import io.pgbaton.events.PoolObserved;
-import io.pgbaton.monitor.domain.PoolObserver;
+import io.pgbaton.monitor.adapter.PoolObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

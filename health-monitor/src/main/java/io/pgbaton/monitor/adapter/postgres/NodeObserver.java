@@ -6,7 +6,7 @@ import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.events.ProbeOutcome;
-import io.pgbaton.monitor.domain.Clock;
+import io.pgbaton.monitor.adapter.Clock;
 import io.pgbaton.monitor.domain.ProbeResult;
 import java.time.Duration;
 import java.util.ArrayList;

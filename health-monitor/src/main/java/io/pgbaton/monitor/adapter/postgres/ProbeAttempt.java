@@ -2,7 +2,7 @@ package io.pgbaton.monitor.adapter.postgres;
 
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.NodeException.Kind;
-import io.pgbaton.monitor.domain.Clock;
+import io.pgbaton.monitor.adapter.Clock;
 import io.pgbaton.monitor.domain.ProbeResult;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

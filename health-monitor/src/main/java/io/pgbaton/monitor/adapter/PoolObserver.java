@@ -1,4 +1,4 @@
-package io.pgbaton.monitor.domain;
+package io.pgbaton.monitor.adapter;
 
 import io.pgbaton.events.PoolObserved;
 

@@ -1,5 +1,6 @@
-package io.pgbaton.monitor.domain;
+package io.pgbaton.monitor.adapter;
 
+import io.pgbaton.monitor.domain.Stalls;
 import java.time.Duration;
 import java.time.Instant;
 
