@@ -17,7 +17,8 @@ maven() {
 
 unit_format() { maven spotless:check; }
 
-unit_unit-tests() { maven --threads 2 --fail-at-end '-Dgroups=!slow' test; }
+# More threads than cores, because many tests wait. Only the slow tests start Quarkus, and need its generated code.
+unit_unit-tests() { maven --threads 4 --fail-at-end -Dquarkus.generate-code.skip '-Dgroups=!slow' test; }
 
 unit_slow-unit-tests() { maven --fail-at-end -Dgroups=slow test; }
 
@@ -103,6 +104,8 @@ is_from_this_run() { [[ -e $1 ]] && (($(stat --format=%Y "$1") >= PGBATON_TEST_B
 start_environment() {
     case $environment in
     lab)
+        # The core suite starts only one lab, for which the AOT caches would save less time than their training takes.
+        [[ $PGBATON_TEST_SUITE != core ]] || return 0
         [[ ! target/.trained -nt target/.built ]] || return 0
         (test_jvm io.pgbaton.lab.AotTraining)
         touch target/.trained

@@ -8,11 +8,13 @@ import io.pgbaton.cluster.store.Key;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
+@Tag("slow")
 @TestProfile(ApiFixture.Settings.class)
 class ClustersApiTest extends ApiFixture {
 

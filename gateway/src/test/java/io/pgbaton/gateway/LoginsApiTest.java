@@ -21,10 +21,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what each kind of login may read, and how a login ends. */
 @QuarkusTest
+@Tag("slow")
 @TestProfile(ApiFixture.Settings.class)
 class LoginsApiTest extends ApiFixture {
 

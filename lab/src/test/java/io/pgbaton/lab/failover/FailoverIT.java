@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * End-to-end failover tests on real servers: clients write through PgBouncer while hosts are
  * killed.
  */
-@Tag("core")
 class FailoverIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -43,6 +42,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("core")
     void shouldLoseNothingWhenThePrimarysHostDies() {
         // Given
         String forecast = awaitForecastWithBothStandbys();

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that a killed primary rejoins automatically: it is prepared, starts as a standby, and
  * becomes a voter again.
  */
-@Tag("core")
 class RejoinIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -91,6 +90,7 @@ class RejoinIT {
      * acknowledged.
      */
     @Test
+    @Tag("core")
     void shouldRewindADivergedPrimaryAndReportWhatWasDiscarded() throws IOException {
         // Given
         Topology before = CLUSTER.topology();

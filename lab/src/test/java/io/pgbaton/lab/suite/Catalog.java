@@ -31,8 +31,8 @@ record Catalog(List<Unit> units) {
     }
 
     /**
-     * Returns the units with these names. The name of a class also selects its long tests and its
-     * nested classes.
+     * Returns the units with these names. The name of a class selects all its tests and its nested
+     * classes.
      *
      * @throws LabFailure if a name selects nothing
      */
@@ -49,7 +49,7 @@ record Catalog(List<Unit> units) {
 
     private static boolean hasName(Unit unit, String name) {
         return unit.name().equals(name)
-                || unit.name().equals(name + Unit.LONG_TESTS)
+                || unit.name().startsWith(name + "+")
                 || unit.name().startsWith(name + "$");
     }
 }

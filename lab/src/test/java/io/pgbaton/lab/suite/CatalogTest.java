@@ -49,7 +49,8 @@ class CatalogTest {
     @Test
     void shouldRunNoLongTestInTheStandardSuite() {
         assertThat(CATALOG.upTo(Tier.STANDARD))
-                .noneMatch(unit -> unit.action() instanceof JUnitClass test && test.longTests())
+                .noneMatch(unit ->
+                        unit.action() instanceof JUnitClass test && test.tier() == Tier.LONG)
                 .noneMatch(unit -> unit.environment().onKubernetes());
     }
 
@@ -57,7 +58,7 @@ class CatalogTest {
     void shouldSelectTestsByName() {
         assertThat(CATALOG.named(List.of("OperatorTest"))).hasSizeGreaterThan(5);
         assertThat(names(CATALOG.named(List.of("RejoinIT"))))
-                .containsExactly("RejoinIT", "RejoinIT+long");
+                .containsExactly("RejoinIT", "RejoinIT+standard", "RejoinIT+long");
         assertThatThrownBy(() -> CATALOG.named(List.of("FailoverIT", "FailoverTI")))
                 .hasMessageContaining("no test named 'FailoverTI'");
     }

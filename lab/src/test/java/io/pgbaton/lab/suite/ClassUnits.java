@@ -33,7 +33,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 final class ClassUnits {
 
     /** Begins the tag of a long test, and is followed by its subject. */
-    static final String LONG_TAG = "long-";
+    private static final String LONG_TAG = "long-";
 
     private static final Map<String, Environment> KUBERNETES_TAGS =
             Map.of(
@@ -41,7 +41,7 @@ final class ClassUnits {
                     "on-chart", Environment.CHART,
                     "on-earlier-chart", Environment.CHART_UPGRADE);
 
-    /** The versions on which the short tests of a class with {@code each-version} run too. */
+    /** The versions on which a class with the tag {@code each-version} runs too. */
     private static final List<String> OTHER_VERSIONS = List.of("15", "16", "18", "19");
 
     private ClassUnits() {}
@@ -52,12 +52,7 @@ final class ClassUnits {
      * @param owner the class that it runs with: the outermost one, except on Kubernetes, where each
      *     nested class can run by itself
      */
-    private record Method(Class<?> owner, Set<String> tags) {
-
-        boolean isLong() {
-            return tags.stream().anyMatch(tag -> tag.startsWith(LONG_TAG));
-        }
-    }
+    private record Method(Class<?> owner, Set<String> tags, Tier tier) {}
 
     static List<Unit> all(Path checkout) {
         Path classes = checkout.resolve("lab/target/test-classes");
@@ -83,7 +78,7 @@ final class ClassUnits {
     /** Returns a key that keeps together the units that can share a {@link WorkerProcess}. */
     private static String worker(Unit unit) {
         JUnitClass test = (JUnitClass) unit.action();
-        return test.properties().size() + " " + test.properties() + " " + test.longTests();
+        return test.properties().size() + " " + test.properties() + " " + test.tier().ordinal();
     }
 
     private static Stream<Method> method(TestPlan plan, TestIdentifier test) {
@@ -98,7 +93,11 @@ final class ClassUnits {
                         .<Class<?>>map(source -> ((ClassSource) source).getJavaClass())
                         .toList();
         boolean innermost = environment(tags).onKubernetes();
-        return Stream.of(new Method(innermost ? enclosing.getFirst() : enclosing.getLast(), tags));
+        return Stream.of(
+                new Method(
+                        innermost ? enclosing.getFirst() : enclosing.getLast(),
+                        tags,
+                        tier(test.getTags())));
     }
 
     private static TestIdentifier parent(TestPlan plan, TestIdentifier test) {
@@ -119,68 +118,62 @@ final class ClassUnits {
                 .orElse(Environment.LAB);
     }
 
-    /** Returns the units of a class: one for its short tests, and one for its long tests. */
+    /** Returns the smallest suite that includes a test with these tags. */
+    static Tier tier(Set<TestTag> tags) {
+        if (tags.stream().anyMatch(tag -> tag.getName().startsWith(LONG_TAG))) {
+            return Tier.LONG;
+        }
+        return tags.contains(TestTag.create("core")) ? Tier.CORE : Tier.STANDARD;
+    }
+
+    /** Returns the units of a class: one for each tier of its tests, so that none runs twice. */
     private static List<Unit> units(Class<?> owner, List<Method> methods) {
         Set<String> tags = methods.stream().flatMap(m -> m.tags().stream()).collect(toSet());
-        List<String> subjects =
-                tags.stream()
-                        .filter(tag -> tag.startsWith(LONG_TAG))
-                        .map(tag -> tag.substring(LONG_TAG.length()))
-                        .toList();
+        List<Tier> tiers = methods.stream().map(Method::tier).distinct().sorted().toList();
         String name = owner.getName().substring(owner.getPackageName().length() + 1);
-        boolean hasShortTests = !methods.stream().allMatch(Method::isLong);
-        if (subjects.size() > 1) {
+        if (tiers.size() > 1 && owner.isAnnotationPresent(TestMethodOrder.class)) {
             throw new LabFailure(
-                    name + " has several subjects: " + subjects, "Choose one, or split the class.");
-        }
-        if (hasShortTests
-                && !subjects.isEmpty()
-                && owner.isAnnotationPresent(TestMethodOrder.class)) {
-            throw new LabFailure(
-                    name + " has ordered tests, of which only some are long",
+                    name + " has ordered tests that belong to different suites",
                     "Move the tag to the class, because its tests depend on each other.");
         }
-        Factory factory = new Factory(owner, environment(tags), tags.contains("reads-manual"));
+        Environment environment = environment(tags);
+        boolean readsManual = tags.contains("reads-manual");
         List<Unit> units = new ArrayList<>();
-        if (hasShortTests) {
-            units.add(factory.shortTests(name, tags.contains("core") ? Tier.CORE : Tier.STANDARD));
-        }
-        for (String subject : subjects) {
-            units.add(factory.longTests(hasShortTests ? name + Unit.LONG_TESTS : name, subject));
+        for (Tier tier : tiers) {
+            units.add(
+                    new Unit(
+                            tier == tiers.getFirst() ? name : name + tier.suffix(),
+                            tier,
+                            tier == Tier.LONG ? Optional.of(subject(name, tags)) : Optional.empty(),
+                            environment,
+                            new JUnitClass(owner.getName(), tier, Map.of()),
+                            readsManual));
         }
         if (tags.contains("each-version")) {
-            OTHER_VERSIONS.forEach(version -> units.add(factory.onVersion(name, version)));
+            for (String version : OTHER_VERSIONS) {
+                units.add(
+                        new Unit(
+                                name + "@" + version,
+                                Tier.LONG,
+                                Optional.of("versions"),
+                                environment,
+                                new JUnitClass(
+                                        owner.getName(),
+                                        tiers.getFirst(),
+                                        Map.of("lab.postgres", version)),
+                                readsManual));
+            }
         }
         return units;
     }
 
-    private record Factory(Class<?> owner, Environment environment, boolean readsManual) {
-
-        Unit shortTests(String name, Tier tier) {
-            return unit(name, tier, Optional.empty(), false, Map.of());
+    private static String subject(String className, Set<String> tags) {
+        List<String> found = tags.stream().filter(tag -> tag.startsWith(LONG_TAG)).toList();
+        if (found.size() > 1) {
+            throw new LabFailure(
+                    className + " has several subjects: " + found,
+                    "Choose one, or split the class.");
         }
-
-        Unit longTests(String name, String subject) {
-            return unit(name, Tier.LONG, Optional.of(subject), true, Map.of());
-        }
-
-        Unit onVersion(String name, String version) {
-            return unit(
-                    name + "@" + version,
-                    Tier.LONG,
-                    Optional.of("versions"),
-                    false,
-                    Map.of("lab.postgres", version));
-        }
-
-        private Unit unit(
-                String name,
-                Tier tier,
-                Optional<String> subject,
-                boolean longTests,
-                Map<String, String> properties) {
-            JUnitClass action = new JUnitClass(owner.getName(), longTests, properties);
-            return new Unit(name, tier, subject, environment, action, readsManual);
-        }
+        return found.getFirst().substring(LONG_TAG.length());
     }
 }

@@ -176,7 +176,7 @@ class ResultsTest {
     @Test
     void shouldBeIncompleteUntilEveryUnitHasRun() {
         // Given
-        Unit other = Units.in(Environment.LAB, "SomeIT" + Unit.LONG_TESTS);
+        Unit other = Units.in(Environment.LAB, "SomeIT+long");
 
         // When
         record(UNIT, Outcome.PASSED);

@@ -50,11 +50,11 @@ final class ScriptUnits {
         List<Unit> units =
                 new ArrayList<>(
                         List.of(
-                                shortUnit("unit-tests", CORE, CHECKS, new MavenTests("unit-tests")),
                                 script("format", CORE, CHECKS),
                                 script("shellcheck", CORE, CHECKS),
                                 script("pyflakes", CORE, CHECKS),
                                 script("ansible-lint", CORE, CHECKS),
+                                shortUnit("unit-tests", CORE, CHECKS, new MavenTests("unit-tests")),
                                 shortUnit(
                                         "slow-unit-tests",
                                         STANDARD,

@@ -39,6 +39,21 @@ public final class SuiteCommand implements Callable<Integer> {
         ONLY
     }
 
+    /**
+     * The classes whose short tests run with the native executables. They need no more programs
+     * than the core tests.
+     */
+    private static final List<String> NATIVE_TESTS =
+            List.of(
+                    "FailoverIT",
+                    "LastVoterIT",
+                    "OrderedFailoverIT",
+                    "QuorumLossIT",
+                    "RejoinIT",
+                    "RollingRestartIT",
+                    "SwitchoverIT",
+                    "WrongAddressIT");
+
     private final Path checkout = Path.of("").toAbsolutePath();
 
     @Parameters(index = "0")
@@ -143,8 +158,9 @@ public final class SuiteCommand implements Callable<Integer> {
                             unit.environment().onKubernetes()
                                     && unit.environment() != Environment.CHART_UPGRADE);
             case NATIVE ->
-                    catalog.matching(unit ->
-                            unit.tier() == Tier.CORE && unit.environment() == Environment.LAB);
+                    catalog.named(NATIVE_TESTS).stream()
+                            .filter(unit -> unit.tier() != Tier.LONG)
+                            .toList();
             case ONLY -> catalog.named(operands);
             case SUBJECT -> catalog.ofSubjects(operands);
         };
@@ -169,7 +185,7 @@ public final class SuiteCommand implements Callable<Integer> {
         if (due.size() < units.size()) {
             print((units.size() - due.size()) + " tests have already passed on these sources");
         }
-        if (!unprivileged) {
+        if (!unprivileged && suite != Suite.NATIVE) {
             install(due);
         }
         print("running %d tests; logs: %s".formatted(due.size(), store.current()));

@@ -1,11 +1,13 @@
 package io.pgbaton.lab.suite;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The smallest part of a suite that is run and recorded: one test class or one script.
+ * The smallest part of a suite that is run and recorded: one script, or those tests of a class that
+ * belong to the same suite.
  *
  * @param subject one of the {@link Subjects}; present exactly if the unit is long
  * @param readsManual whether a change of the documentation can change the result
@@ -18,14 +20,16 @@ record Unit(
         Action action,
         boolean readsManual) {
 
-    /** Ends the name of the unit with the long tests of a class that also has short ones. */
-    static final String LONG_TESTS = "+long";
-
     /** The smallest suite that includes a unit. */
     enum Tier {
         CORE,
         STANDARD,
-        LONG
+        LONG;
+
+        /** Returns the suffix of a unit whose class also has tests of a smaller suite. */
+        String suffix() {
+            return "+" + name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** What a unit runs. */
@@ -34,10 +38,10 @@ record Unit(
     /**
      * A JUnit class of the module {@code lab}.
      *
-     * @param longTests whether its long tests run, or its short ones
+     * @param tier which of its tests run
      * @param properties system properties that are set while the class runs
      */
-    record JUnitClass(String className, boolean longTests, Map<String, String> properties)
+    record JUnitClass(String className, Tier tier, Map<String, String> properties)
             implements Action {}
 
     /** A function of {@code lab/scripts/test-units.sh}, with its arguments. */

@@ -13,7 +13,6 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import org.junit.platform.engine.FilterResult;
-import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.PostDiscoveryFilter;
@@ -55,7 +54,7 @@ public final class Worker {
 
     static Outcome run(Launcher launcher, JUnitClass test) {
         PostDiscoveryFilter tier =
-                found -> FilterResult.includedIf(isLong(found) == test.longTests());
+                found -> FilterResult.includedIf(ClassUnits.tier(found.getTags()) == test.tier());
         LauncherDiscoveryRequestBuilder request =
                 LauncherDiscoveryRequestBuilder.request()
                         .selectors(selectClass(test.className()))
@@ -68,10 +67,6 @@ public final class Worker {
             test.properties().keySet().forEach(System::clearProperty);
         }
         return listener.outcome();
-    }
-
-    private static boolean isLong(TestDescriptor test) {
-        return test.getTags().stream().anyMatch(t -> t.getName().startsWith(ClassUnits.LONG_TAG));
     }
 
     static String encode(Object message) {

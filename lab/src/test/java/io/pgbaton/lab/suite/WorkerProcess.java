@@ -28,13 +28,13 @@ final class WorkerProcess implements AutoCloseable {
     }
 
     /**
-     * The short tests, the long tests and each set of properties need their own JVM. A class may
-     * have closed what its static fields hold, and a shared lab keeps its version of PostgreSQL.
+     * Each tier and each set of properties needs its own JVM. A class may have closed what its
+     * static fields hold, and a shared lab keeps its version of PostgreSQL.
      */
     boolean canRun(JUnitClass test) {
         return process.isAlive()
                 && (latest == null
-                        || (latest.longTests() == test.longTests()
+                        || (latest.tier() == test.tier()
                                 && latest.properties().equals(test.properties())));
     }
 

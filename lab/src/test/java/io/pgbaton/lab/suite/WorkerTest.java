@@ -1,10 +1,13 @@
 package io.pgbaton.lab.suite;
 
+import static io.pgbaton.lab.suite.Unit.Tier.LONG;
+import static io.pgbaton.lab.suite.Unit.Tier.STANDARD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pgbaton.lab.suite.Outcome.Problem;
 import io.pgbaton.lab.suite.Unit.JUnitClass;
+import io.pgbaton.lab.suite.Unit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -72,10 +75,10 @@ class WorkerTest {
     void shouldReportEachWayInWhichATestDoesNotPass() {
         try (WorkerProcess worker = start()) {
             // When
-            Outcome brief = run(worker, MixedTest.class, false, TIMEOUT);
-            Outcome lengthy = run(worker, MixedTest.class, true, TIMEOUT);
-            Outcome broken = run(worker, BrokenSetupTest.class, false, TIMEOUT);
-            Outcome exited = run(worker, ExitingTest.class, false, TIMEOUT);
+            Outcome brief = run(worker, MixedTest.class, STANDARD, TIMEOUT);
+            Outcome lengthy = run(worker, MixedTest.class, LONG, TIMEOUT);
+            Outcome broken = run(worker, BrokenSetupTest.class, STANDARD, TIMEOUT);
+            Outcome exited = run(worker, ExitingTest.class, STANDARD, TIMEOUT);
 
             // Then
             assertThat(brief.passed()).isOne();
@@ -96,11 +99,11 @@ class WorkerTest {
     void shouldEndAWorkerThatHangs() {
         try (WorkerProcess worker = start()) {
             // When
-            Outcome outcome = run(worker, HangingTest.class, false, Duration.ofMillis(1));
+            Outcome outcome = run(worker, HangingTest.class, STANDARD, Duration.ofMillis(1));
 
             // Then
             assertThat(outcome.failed()).singleElement().asString().contains("timed out");
-            assertThat(worker.canRun(action(MixedTest.class, false))).isFalse();
+            assertThat(worker.canRun(action(MixedTest.class, STANDARD))).isFalse();
         }
     }
 
@@ -108,21 +111,21 @@ class WorkerTest {
     void shouldNeedAnotherWorkerForLongTestsOrOtherProperties() {
         try (WorkerProcess worker = start()) {
             // When
-            run(worker, MixedTest.class, false, TIMEOUT);
+            run(worker, MixedTest.class, STANDARD, TIMEOUT);
 
             // Then
-            assertThat(worker.canRun(action(MixedTest.class, true))).isFalse();
-            assertThat(worker.canRun(new JUnitClass("OtherIT", false, Map.of()))).isFalse();
-            assertThat(worker.canRun(action(BrokenSetupTest.class, false))).isTrue();
+            assertThat(worker.canRun(action(MixedTest.class, LONG))).isFalse();
+            assertThat(worker.canRun(new JUnitClass("OtherIT", STANDARD, Map.of()))).isFalse();
+            assertThat(worker.canRun(action(BrokenSetupTest.class, STANDARD))).isTrue();
         }
     }
 
-    private static JUnitClass action(Class<?> test, boolean longTests) {
-        return new JUnitClass(test.getName(), longTests, Map.of("sample", "set"));
+    private static JUnitClass action(Class<?> test, Tier tier) {
+        return new JUnitClass(test.getName(), tier, Map.of("sample", "set"));
     }
 
-    private Outcome run(WorkerProcess worker, Class<?> test, boolean longTests, Duration timeout) {
-        return worker.run("unit", action(test, longTests), timeout, logs.resolve("log"));
+    private Outcome run(WorkerProcess worker, Class<?> test, Tier tier, Duration timeout) {
+        return worker.run("unit", action(test, tier), timeout, logs.resolve("log"));
     }
 
     private static WorkerProcess start() {

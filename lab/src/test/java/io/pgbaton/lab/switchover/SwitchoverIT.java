@@ -40,7 +40,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests planned switchovers on real servers under load: completed, rolled back, and interrupted by
  * the decider's death.
  */
-@Tag("core")
 class SwitchoverIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -55,6 +54,7 @@ class SwitchoverIT {
     }
 
     @Test
+    @Tag("core")
     void shouldSwitchOverWithoutAFailedStatement() {
         // When
         DrillOutcome outcome;
