@@ -17,8 +17,14 @@ maven() {
 
 unit_format() { maven spotless:check; }
 
-# More threads than cores, because many tests wait. Only the slow tests start Quarkus, and need its generated code.
-unit_unit-tests() { maven --threads 4 --fail-at-end -Dquarkus.generate-code.skip '-Dgroups=!slow' test; }
+# The coordinator's tests take longest, and have their own Maven, so that they need not wait for those of the libraries. Only the slow tests
+# start Quarkus, and need its generated code.
+unit_unit-tests() {
+    local options=(-Dquarkus.generate-code.skip '-Dgroups=!slow') status=0
+    coordinator_tests 'io/pgbaton/coordinator/**/*Test' "${options[@]}" &
+    maven --threads 3 --fail-at-end -pl '!failover-coordinator' "${options[@]}" test || status=$?
+    wait $! && return $status
+}
 
 unit_slow-unit-tests() { maven --fail-at-end -Dgroups=slow test; }
 
@@ -132,7 +138,7 @@ stop_environment() {
 }
 
 case $environment in
-checks | release)
+linters | checks | release)
     # With autogroup scheduling (see sched(7)), a nice value applies only within a session, so set the session's too. Nice 10 leaves
     # about a tenth of a CPU while a lab is busy.
     echo 10 2>/dev/null >/proc/self/autogroup || :

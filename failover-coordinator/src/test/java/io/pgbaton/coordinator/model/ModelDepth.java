@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * How much of the model a test run covers. The bounds are numbers of states and histories, so every
  * machine checks the same ones. {@code -Dmodel.complete=true} selects the depth of {@code ./pgbaton
- * test all}.
+ * test subject model}.
  */
 final class ModelDepth {
 

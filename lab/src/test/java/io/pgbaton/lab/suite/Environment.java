@@ -8,7 +8,9 @@ import java.util.Locale;
  * lab/scripts/test-units.sh} starts and stops each environment.
  */
 enum Environment {
-    /** The linters, the unit tests and the model. */
+    /** The linters, which run beside the other checks. */
+    LINTERS(0, 1),
+    /** The unit tests and the model. */
     CHECKS(0, 5),
     /** The tools that build a release. */
     RELEASE(0, 15),

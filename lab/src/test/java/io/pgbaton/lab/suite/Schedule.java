@@ -1,5 +1,7 @@
 package io.pgbaton.lab.suite;
 
+import static io.pgbaton.lab.suite.Environment.LINTERS;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,14 +30,22 @@ record Schedule(
 
     void run(List<Unit> units) {
         CompletableFuture<?> background =
-                CompletableFuture.runAsync(
-                        () -> run(units, Environment::inBackground), Thread::startVirtualThread);
+                CompletableFuture.allOf(
+                        start(units, environment -> environment == LINTERS),
+                        start(
+                                units,
+                                environment ->
+                                        environment.inBackground() && environment != LINTERS));
         try {
             run(units, environment -> !environment.inBackground() && !environment.exclusive());
         } finally {
             background.join();
         }
         run(units, Environment::exclusive);
+    }
+
+    private CompletableFuture<?> start(List<Unit> units, Predicate<Environment> lane) {
+        return CompletableFuture.runAsync(() -> run(units, lane), Thread::startVirtualThread);
     }
 
     private void run(List<Unit> units, Predicate<Environment> lane) {

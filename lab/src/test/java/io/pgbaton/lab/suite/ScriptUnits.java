@@ -4,6 +4,7 @@ import static io.pgbaton.lab.suite.Environment.ALONE;
 import static io.pgbaton.lab.suite.Environment.CHECKS;
 import static io.pgbaton.lab.suite.Environment.HOSTS;
 import static io.pgbaton.lab.suite.Environment.KUSTOMIZE;
+import static io.pgbaton.lab.suite.Environment.LINTERS;
 import static io.pgbaton.lab.suite.Environment.RELEASE;
 import static io.pgbaton.lab.suite.Unit.Tier.CORE;
 import static io.pgbaton.lab.suite.Unit.Tier.LONG;
@@ -50,10 +51,10 @@ final class ScriptUnits {
         List<Unit> units =
                 new ArrayList<>(
                         List.of(
-                                script("format", CORE, CHECKS),
-                                script("shellcheck", CORE, CHECKS),
-                                script("pyflakes", CORE, CHECKS),
-                                script("ansible-lint", CORE, CHECKS),
+                                script("format", CORE, LINTERS),
+                                script("shellcheck", CORE, LINTERS),
+                                script("pyflakes", CORE, LINTERS),
+                                script("ansible-lint", CORE, LINTERS),
                                 shortUnit("unit-tests", CORE, CHECKS, new MavenTests("unit-tests")),
                                 shortUnit(
                                         "slow-unit-tests",
