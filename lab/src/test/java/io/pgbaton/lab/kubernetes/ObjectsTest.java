@@ -299,7 +299,7 @@ class ObjectsTest {
         "failover-coordinator, pgbaton token, services",
         "backup-scheduler, pgbaton token, backups services",
         "health-monitor-, pgbaton pgbaton_monitor token, services",
-        "gateway, on-call.secret on-call.url token, receivers services",
+        "gateway, token, receivers services",
         "postgres, app pgbaton pgbaton_monitor pgbaton_repl, postgres",
         "pgbouncer, app pgbaton pgbaton_monitor token, pgbouncer services",
         "etcd, '', etcd"
@@ -423,7 +423,7 @@ class ObjectsTest {
         String built;
         try {
             Files.writeString(values, after);
-            built = built("staging").toString();
+            built = objects(build("staging")).toString();
         } finally {
             Files.writeString(values, before);
         }
@@ -558,9 +558,12 @@ class ObjectsTest {
 
     /** Returns the objects of an overlay, which is built only once. */
     private static List<JsonNode> built(String overlay) throws IOException {
-        String path = folder.resolve("k8s/overlays/" + overlay).toString();
-        return objects(
-                BUILT.computeIfAbsent(overlay, _ -> Commands.run("kustomize", "build", path)));
+        return objects(BUILT.computeIfAbsent(overlay, ObjectsTest::build));
+    }
+
+    private static String build(String overlay) {
+        return Commands.run(
+                "kustomize", "build", folder.resolve("k8s/overlays/" + overlay).toString());
     }
 
     /** Returns the pod specs of an overlay's workloads whose names start with the given prefix. */
