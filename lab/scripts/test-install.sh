@@ -17,9 +17,12 @@ install_for() {
     case $1 in
     lab)
         ensure_test_packages
-        ensure_s3_server && ensure_helm && ensure_api_server || without_conda
+        ensure_s3_server || without_conda
         # Only "pgbaton check" supports 14.
         for version in 14 15 16 18; do require_postgres $version; done
+        ;;
+    operator)
+        ensure_helm && ensure_api_server || without_conda
         ;;
     versions)
         require_postgres 19

@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that a configuration change that would break a failover is reported while the cluster is
  * still healthy.
  */
+@Tag("long-failover")
 class ReadinessIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * addresses.
  */
 @Tag("reads-manual")
+@Tag("long-gateway")
 class LoadBalancerIT {
     @RegisterExtension static final SharedLab LAB = new SharedLab();
 

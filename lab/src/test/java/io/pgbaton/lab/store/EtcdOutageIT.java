@@ -21,12 +21,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Tests the etcd client while members of a three-member cluster are killed, frozen or partitioned.
  */
+@Tag("long-failover")
 class EtcdOutageIT {
 
     @RegisterExtension private static final EtcdLab ETCD = new EtcdLab();

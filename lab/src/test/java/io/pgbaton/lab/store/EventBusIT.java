@@ -25,9 +25,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests event delivery while the Kafka broker is killed, frozen and restarted. */
+@Tag("long-gateway")
 class EventBusIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(40);

@@ -9,6 +9,7 @@ import io.pgbaton.operations.upgrade.UpgradeGrants;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * Tests on a real server that each kind of catalog change is detected and named. Each change is
  * rolled back afterwards.
  */
+@Tag("long-major-upgrade")
 class CatalogChangesIT {
 
     /** Matches changes to the shared catalogs, which are reported in the database postgres. */

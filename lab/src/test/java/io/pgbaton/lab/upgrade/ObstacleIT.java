@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Creates each obstacle to a major upgrade on a real server, checks that it is reported, and
  * removes it as the report advises.
  */
+@Tag("long-major-upgrade")
 class ObstacleIT {
 
     private static final Vertx VERTX = Vertx.vertx();
