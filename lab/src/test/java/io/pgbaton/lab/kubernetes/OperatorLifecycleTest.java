@@ -42,6 +42,8 @@ abstract class OperatorLifecycleTest {
         assertThat(SHOP.run("get", "batonclusters", "--all-namespaces"))
                 .containsPattern("shop +orders +3/3 +orders-[0-2] +possible +none +Healthy");
         assertThat(ORDERS.sql("show max_connections")).containsExactly("200");
+        assertThat(ORDERS.sql("show shared_buffers")).containsExactly("256MB");
+        assertThat(ORDERS.timeline()).as("the parameters needed no switchover").isOne();
         assertThat(
                         ORDERS.psql(
                                 ORDERS.primary(),
@@ -90,6 +92,7 @@ abstract class OperatorLifecycleTest {
                         ORDERS.sql(
                                 "select current_setting('max_connections'), current_setting('work_mem'), current_setting('wal_level'), current_setting('shared_buffers')"))
                 .containsExactly("210|8MB|logical|192MB");
+        ORDERS.awaitEvent("io.pgbaton.pool.applied");
         CLIENTS.assertUnharmedSince(began);
     }
 
