@@ -70,6 +70,9 @@ fi
 prefix=${toolbox%/}
 bind "$runs" "$prefix/var/lib/pgbaton"
 bind "$data" "$prefix/var/cache/pgbaton"
+# The tests write their logs to this directory, which may be below /var.
+results=${PGBATON_TEST_RESULTS-}
+[[ ! -d $results || $results -ef $prefix$results ]] || bind "$results" "$prefix$results"
 # The lab's nodes run the command as the user postgres, who cannot access a checkout below /root.
 [[ ! -d $checkout/cli ]] || bind "$checkout/cli" "$prefix/var/lib/pgbaton-command"
 

@@ -122,7 +122,7 @@ else
     choose_unprivileged_home
     check_unprivileged_home
 fi
-export PGBATON_TEST_SUITE=$selection PGBATON_TEST_MODE=$mode PGBATON_TEST_BEGUN=$EPOCHSECONDS
+export PGBATON_TEST_SUITE=$selection PGBATON_TEST_MODE=$mode PGBATON_TEST_BEGUN=$EPOCHSECONDS PGBATON_TEST_RESULTS=$results
 ensure_jdk
 export JAVA_HOME=$jdk
 in_parallel install_core ensure_checked
