@@ -4,6 +4,8 @@
 . "$here/lab/scripts/common.sh"
 # shellcheck source=toolbox.sh
 . "$here/lab/scripts/toolbox.sh"
+# shellcheck source=commit-guard.sh
+. "$here/lab/scripts/commit-guard.sh"
 # shellcheck source=unpack.sh
 . "$here/lab/scripts/unpack.sh"
 # shellcheck source=jdk.sh

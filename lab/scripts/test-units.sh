@@ -48,6 +48,11 @@ unit_shellcheck() {
 
 unit_pyflakes() { ./pgbaton toolbox pyflakes3 lab/kubernetes; }
 
+unit_c-lint() {
+    ./pgbaton toolbox clang-format --dry-run --Werror commit-guard/*.c
+    ./pgbaton toolbox clang-tidy --quiet commit-guard/*.c -- -std=gnu23 -D_GNU_SOURCE -isystem /usr/include/postgresql/17/server
+}
+
 unit_ansible-lint() {
     local collections=$here/target/collections
     mkdir -p "$collections/ansible_collections/pgbaton"

@@ -65,20 +65,24 @@ ensure_s3_server() {
     from_conda seaweedfs seaweedfs weed && { [[ -x $toolbox/usr/bin/weed ]] || ln -sf ../lib/seaweedfs/bin/weed "$toolbox/usr/bin/weed"; }
 }
 
-# require_postgres VERSION: installs a major version for a lab that requires it, or exits before anything is built.
+# require_postgres VERSION: installs a major version and its commit guard for a lab that requires it, or exits before anything is built.
 require_postgres() {
-    if (($1 == 19)); then
-        require_unstable_postgres "$1"
-        return
-    fi
-    from_conda "postgresql/$1" "postgresql=$1" postgres ||
-        die "this needs PostgreSQL $1, which Debian 13 does not include and which could not be installed." \
-            "Installing it from conda-forge requires micromamba on the PATH: https://mamba.readthedocs.io"
+    case $1 in
+    17) ;;
+    19) require_unstable_postgres "$1" ;;
+    *)
+        from_conda "postgresql/$1" "postgresql=$1" postgres ||
+            die "this needs PostgreSQL $1, which Debian 13 does not include and which could not be installed." \
+                "Installing it from conda-forge requires micromamba on the PATH: https://mamba.readthedocs.io"
+        ;;
+    esac
+    # Only "pgbaton check" supports 14.
+    (($1 == 14)) || ensure_commit_guard "$1"
 }
 
 # require_unstable_postgres VERSION: installs a major version that neither Debian 13 nor conda-forge has.
 require_unstable_postgres() {
-    [[ ! -x $toolbox/usr/lib/postgresql/$1/bin/postgres ]] || return 0
+    [[ ! -x $toolbox/usr/lib/postgresql/$1/bin/postgres || ($toolbox != / && ! -d $toolbox/usr/include/postgresql/$1) ]] || return 0
     [[ $toolbox != / ]] || die "PGBATON_TOOLBOX=host, but this machine lacks PostgreSQL $1." "Install it in /usr/lib/postgresql/$1."
     add_packages "patchelf, to unpack PostgreSQL $1" patchelf patchelf
     use_apt_proxy

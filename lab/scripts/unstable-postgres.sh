@@ -21,6 +21,8 @@ mapfile -t needed < <(apt-cache "${apt[@]}" depends "postgresql-$version" "postg
 apt-get "${apt[@]}" install --yes --download-only --no-install-recommends "${needed[@]}"
 apt-get "${apt[@]}" download --target-release=experimental "postgresql-$version" "postgresql-client-$version" libpq5
 for package in *.deb; do dpkg-deb --extract "$package" "$root"; done
+apt-get "${apt[@]}" download --target-release=experimental "postgresql-server-dev-$version"
+dpkg-deb --fsys-tarfile postgresql-server-dev-*.deb | tar --extract --directory="$root" ./usr/include
 
 libraries=$(echo "$root"/usr/lib/*-linux-gnu)
 loader=$(basename "$(patchelf --print-interpreter "$root$home/bin/postgres")")
@@ -35,6 +37,8 @@ for file in "$root$home"/bin/*; do
     patchelf --set-interpreter "$home/system/$loader" --force-rpath --set-rpath "$home/system" "$file"
 done
 
-rm -rf -- "$home" "/usr/share/postgresql/$version"
+mkdir -p /usr/include/postgresql
+rm -rf -- "$home" /usr/{share,include}/postgresql/"$version"
 mv "$root/usr/share/postgresql/$version" /usr/share/postgresql
+mv "$root/usr/include/postgresql/$version" /usr/include/postgresql
 mv "$root$home" "$home"

@@ -55,6 +55,7 @@ final class ScriptUnits {
                                 script("shellcheck", CORE, LINTERS),
                                 script("pyflakes", CORE, LINTERS),
                                 script("ansible-lint", CORE, LINTERS),
+                                script("c-lint", STANDARD, LINTERS),
                                 shortUnit("unit-tests", CORE, CHECKS, new MavenTests("unit-tests")),
                                 shortUnit(
                                         "slow-unit-tests",
