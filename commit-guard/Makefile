@@ -1,8 +1,7 @@
 # Builds and installs the module for the PostgreSQL whose pg_config is given:
 #
-#     make install PG_CONFIG=/usr/lib/postgresql/17/bin/pg_config
+#     make clean install PG_CONFIG=/usr/lib/postgresql/17/bin/pg_config
 MODULES = pgbaton_commit_guard
-PGFILEDESC = "pgbaton_commit_guard - confirm no commit that waits for a standby"
 
 PG_CFLAGS = -std=gnu23 -Werror -Wno-declaration-after-statement
 # No function of this module is called from SQL, so JIT compilation has no use for its bitcode.

@@ -6,6 +6,8 @@ home=/usr/lib/postgresql/$version
 work=$(mktemp --directory /var/tmp/commit-guard.XXXXXX)
 trap 'rm -rf -- "$work"' EXIT
 cd "$work"
+# A copy, because the checkout may contain objects that were built for another version.
+cp "$sources"/{Makefile,*.c} .
 
 # Only the headers are unpacked, because the package depends on Clang and LLVM.
 if [[ ! -d $("$home/bin/pg_config" --includedir-server) ]]; then
@@ -18,7 +20,7 @@ fi
 
 # conda-forge builds PostgreSQL with its own compiler, and with a glibc that still has this header.
 touch xlocale.h
-make --file="$sources/Makefile" "VPATH=$sources" "PG_CONFIG=$home/bin/pg_config" CC=gcc
+make "PG_CONFIG=$home/bin/pg_config" CC=gcc
 # The file is replaced by renaming, because a server may have it loaded.
 install --mode=755 pgbaton_commit_guard.so "$home/lib/pgbaton_commit_guard.new"
 mv "$home/lib/pgbaton_commit_guard.new" "$home/lib/pgbaton_commit_guard.so"
