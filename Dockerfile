@@ -61,6 +61,14 @@ RUN install-packages patroni python3-etcd \
 # Build stages. The JVM accepts an ahead-of-time (AOT) cache only for jars with the recorded modification time, so that time is fixed.
 # Two recordings never give the same bytes, and a changed image restarts its pods, so each stage copies only the files that it needs.
 
+FROM node-packages AS guard-packages
+ARG POSTGRES_VERSIONS=17
+RUN install-packages gcc libc6-dev make
+COPY commit-guard /build
+RUN mkdir /guard \
+    && for major in $POSTGRES_VERSIONS; do bash /build/install.sh "$major" || exit; done \
+    && cp --parents /usr/lib/postgresql/*/lib/pgbaton_commit_guard.so /guard
+
 FROM java AS recorder-packages
 RUN install-packages etcd-server etcd-client
 
@@ -92,6 +100,7 @@ RUN /build/build.sh /
 FROM ${ETCD} AS etcd-programs
 
 FROM node-packages AS node
+COPY --from=guard-packages /guard/usr /usr
 COPY --chmod=755 share/pgbaton-archive /usr/local/bin/
 COPY --from=command-build /opt /opt
 COPY --chmod=644 share/grants.sql share/grants-backup.sql /opt/pgbaton/
@@ -105,6 +114,7 @@ USER 999:999
 ENTRYPOINT ["/usr/bin/tini", "--", "pgbaton-postgres"]
 
 FROM patroni-packages AS patroni
+COPY --from=guard-packages /guard/usr/lib/postgresql/17 /usr/lib/postgresql/17
 COPY --chmod=755 share/pgbaton-archive /usr/local/bin/
 COPY --from=command-build /opt /opt
 COPY --chmod=644 share/grants.sql share/grants-backup.sql share/grants-patroni.sql /opt/pgbaton/

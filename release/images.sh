@@ -165,9 +165,9 @@ package_lab_versions() {
     for major in 15 16 18 19; do
         root=$TMPDIR/postgresql-$major
         mkdir -p "$root"/{DEBIAN,usr/lib/postgresql}
-        tar --create --directory=/usr/lib/postgresql --exclude={include,conda-meta,share/{doc,man,terminfo},'*.a'} $major |
+        tar --create --directory=/usr/lib/postgresql --exclude={conda-meta,share/{doc,man,terminfo},'*.a','*guard*'} $major |
             tar --extract --directory="$root/usr/lib/postgresql"
-        [[ ! -d /usr/share/postgresql/$major ]] || cp --archive --parents "/usr/share/postgresql/$major" "$root"
+        [[ ! -d /usr/share/postgresql/$major ]] || cp --archive --parents /usr/{share,include}/postgresql/$major "$root"
         printf 'Package: postgresql-%s\nVersion: 0\nArchitecture: all\nMaintainer: pgbaton\nDescription: for tests\n' $major >"$root/DEBIAN/control"
         logged dpkg-deb -Znone --root-owner-group --build "$root" "$1/$major.deb"
         printf '%s\nFilename: ./%s.deb\nSize: %s\nSHA256: %s\n\n' "$(<"$root/DEBIAN/control")" $major \
@@ -180,7 +180,7 @@ package_lab_versions() {
 build_versions_image() {
     local packages=$TMPDIR/packages
     package_lab_versions $packages
-    logged "${build[@]}" "${options[@]}" "$all_versions" --volume=$packages:/mnt --volume=$packages/sources:/etc/apt/sources.list.d --target=node-packages .
+    logged "${build[@]}" "${options[@]}" "$all_versions" --volume=$packages:/mnt --volume=$packages/sources:/etc/apt/sources.list.d --target=guard-packages .
     logged offline "${build[@]}" "${options[@]}" "$all_versions" --target=postgres .
     ids[postgres]=$(built_image)
     # Their psql would look for the socket in /tmp. The option --env would change every stage, and so miss the cache.

@@ -83,6 +83,15 @@ kafka_tree() {
     cp -r lab/broker/target/lib "$work/pgbaton-kafka/usr/lib/pgbaton/kafka"
 }
 
+# guard_tree DIRECTORY: lays out the toolbox's builds of the commit guard. DIRECTORY followed by a version is that version's home.
+guard_tree() {
+    local major
+    rm -rf "$work/pgbaton-commit-guard"
+    for major in 15 16 17 18 19; do
+        install -D -m 644 -t "$work/pgbaton-commit-guard/$1$major/lib" "/usr/lib/postgresql/$major/lib/pgbaton_commit_guard.so"
+    done
+}
+
 # Prints the named maintainer script from packages/scripts, or a no-op if there is none.
 script() {
     if [[ -e packages/scripts/$1 ]]; then cat "packages/scripts/$1"; else echo :; fi
@@ -175,10 +184,12 @@ command_tree
 man_pages_and_completion
 services_tree
 kafka_tree
+guard_tree usr/pgsql-
 say "checking which glibc version the files need"
 glibc=$(needs pgbaton)
 glibc_services=$(needs pgbaton-services)
 glibc_kafka=$(needs pgbaton-kafka)
+glibc_guard=$(needs pgbaton-commit-guard)
 command_archive
 # Set the final modification times now: the JVM uses an AOT cache only if the jars' times are the same as when it was recorded.
 find "$work" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +
@@ -188,16 +199,20 @@ record_aot command /usr/lib/pgbaton "$trees" "$work/pgbaton/usr/bin/pgbaton" "$w
 about_services="$about: the services for monitoring, failover and pool routing"
 about_kafka="A Kafka broker for pgbaton's events, for installations without one"
 about_command="$about: the pgbaton command, and everything that a database host needs"
+about_guard="$about: the module that guards commits in PostgreSQL 15 to 19"
+rpm pgbaton-commit-guard "glibc >= $glibc_guard" "$about_guard"
+guard_tree usr/lib/postgresql/
+deb pgbaton-commit-guard "libc6 (>= $glibc_guard)" "$about_guard"
 # Debian's zsh reads the completion functions of packages from vendor-completions; other systems use site-functions.
 mv "$work/pgbaton/usr/share/zsh/"{site-functions,vendor-completions}
-deb pgbaton "libc6 (>= $glibc), zlib1g, libstdc++6" "$about_command"
+deb pgbaton "pgbaton-commit-guard (>= $version), libc6 (>= $glibc), zlib1g, libstdc++6" "$about_command"
 mv "$work/pgbaton/usr/share/zsh/"{vendor-completions,site-functions}
 deb pgbaton-services "pgbaton (= $version), adduser | systemd${glibc_services:+, libc6 (>= $glibc_services)}" "$about_services"
 deb pgbaton-kafka "pgbaton-services${glibc_kafka:+, libc6 (>= $glibc_kafka)}" "$about_kafka"
-rpm pgbaton "glibc >= $glibc, zlib, libstdc++" "$about_command"
+rpm pgbaton "pgbaton-commit-guard >= $version, glibc >= $glibc, zlib, libstdc++" "$about_command"
 rpm pgbaton-services "pgbaton = $version, shadow-utils${glibc_services:+, glibc >= $glibc_services}" "$about_services"
 rpm pgbaton-kafka "pgbaton-services${glibc_kafka:+, glibc >= $glibc_kafka}" "$about_kafka"
-archive "pgbaton-$version-$architecture" --transform='s,^pgbaton\(-services\|-kafka\)\?,.,' pgbaton pgbaton-services pgbaton-kafka
+archive "pgbaton-$version-$architecture" --transform='s,^pgbaton[^/]*,.,' pgbaton pgbaton-commit-guard pgbaton-services pgbaton-kafka
 rm -rf "$work"
 index_packages "$out"
 (cd "$out" && du -h -- * | sed 's/^/         /' >&2)

@@ -46,6 +46,13 @@
         state: stopped
       when: remove_timer.stat.exists
 
+    - name: Keep the commit guard, which PostgreSQL still loads
+      ansible.builtin.command:
+        argv: [apt-mark, manual, pgbaton-commit-guard]
+      changed_when: false
+      # Packages before 0.8.0 do not include it.
+      failed_when: false
+
     - name: Remove the pgbaton packages
       ansible.builtin.apt:
         name: [pgbaton-kafka, pgbaton-services, pgbaton]
@@ -85,5 +92,6 @@
       ansible.builtin.debug:
         msg: >-
           PostgreSQL keeps running, and commits still wait for a synchronous standby. To disable synchronous replication, run this on the
-          primary: alter system reset synchronous_standby_names; select pg_reload_conf()
+          primary: alter system reset synchronous_standby_names; select pg_reload_conf(). The package pgbaton-commit-guard is kept, and can be
+          removed once shared_preload_libraries no longer lists its module.
       run_once: true

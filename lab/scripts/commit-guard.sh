@@ -6,11 +6,11 @@
 ensure_commit_guard() {
     local stamp=$toolbox/usr/lib/postgresql/$1/commit-guard-sources sources
     [[ $toolbox != / ]] || return 0
-    sources=$(cat "$here"/commit-guard/{Makefile,*.c} | sha256sum)
+    sources=$(cat "$here"/commit-guard/{Makefile,install.sh,*.c} | sha256sum)
     [[ ! -e $stamp || $(<"$stamp") != "$sources" ]] || return 0
     add_packages "a C compiler, to build the commit guard" "gcc libc6-dev make" gcc make
     use_apt_proxy
     step "$cache/toolbox/added.log" "building the commit guard for PostgreSQL $1" \
-        "$here/pgbaton" toolbox "$here/lab/scripts/install-commit-guard.sh" "$here/commit-guard" "$1"
+        "$here/pgbaton" toolbox "$here/commit-guard/install.sh" "$1"
     echo "$sources" >"$stamp"
 }

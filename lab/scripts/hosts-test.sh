@@ -83,9 +83,19 @@ make_cluster() {
     sql 'create table written (id bigserial primary key, at timestamptz default now())'
 }
 
+# expect_libraries LIST: checks the libraries that each server has loaded.
+expect_libraries() {
+    local name
+    for name in db1 db2 db3; do
+        pgbaton hosts sh "$name" su postgres -c "psql -XAtc 'show shared_preload_libraries'" >"$log" 2>&1
+        [[ $(tr -d ' \r' <"$log") == "$1" ]] || fail "$name has not loaded $1"
+    done
+}
+
 case_site() {
     local old tries
     make_cluster
+    expect_libraries pgbaton_commit_guard
     step "powering off the primary's host"
     sql 'insert into written default values'
     old=$(primary db3)
@@ -133,6 +143,12 @@ case_upkeep() {
     step "removing pgbaton while PostgreSQL keeps running"
     playbook remove
     end_load
+    step "restarting PostgreSQL after the removal of unneeded packages"
+    pgbaton hosts sh db3 sh -ec '
+        apt-get autoremove --yes
+        apt-get remove --yes pgbaton-commit-guard 2>&1 | grep /etc/postgresql/17/main/conf.d/pgbaton.conf
+        systemctl restart postgresql@17-main' >"$log" 2>&1 || fail "the commit guard's package did not refuse its removal"
+    expect_libraries pgbaton_commit_guard
 }
 
 upgrade_under_patroni() {
@@ -168,6 +184,7 @@ case_patroni() {
     local few='{"pgbaton_backups": {}, "pgbaton_shared_address": "", "pgbaton_kafka_hosts": []}'
     make_cluster --extra-vars pgbaton_engine=patroni
     [[ $(sql 'show max_slot_wal_keep_size') != -1 ]] || fail "Patroni does not limit the WAL that a replication slot retains"
+    expect_libraries pgbaton_commit_guard
     upgrade_under_patroni
     migrate streaming
     step "switching over, after which PostgreSQL's own unit must restart the old primary as a standby"
@@ -179,9 +196,15 @@ case_patroni() {
     lose_primary_under_load
 }
 
-case_repmgr() { take_over repmgr; }
+case_repmgr() {
+    take_over repmgr
+    expect_libraries repmgr,pgbaton_commit_guard
+}
 
-case_streaming() { take_over nobody; }
+case_streaming() {
+    take_over nobody
+    expect_libraries pgbaton_commit_guard
+}
 
 take_over() {
     local number

@@ -16,14 +16,13 @@ install_for() {
     local version
     case $1 in
     linters)
-        require_postgres 17
         add_packages "the linters for C" "clang-format clang-tidy" clang-format clang-tidy ||
             die "PGBATON_TOOLBOX=host, but this machine lacks the linters for C." "Install them: apt-get install clang-format clang-tidy"
         ;;
     lab)
         ensure_test_packages
         ensure_s3_server || without_conda
-        for version in 14 15 16 17 18; do require_postgres $version; done
+        for version in 14 15 16 18; do require_postgres $version; done
         ;;
     operator)
         ensure_helm && ensure_api_server || without_conda

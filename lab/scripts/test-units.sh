@@ -40,7 +40,7 @@ unit_shellcheck() {
     # These files are checked one at a time. ShellCheck would otherwise analyze all of them again for each script that loads all.sh.
     printf '%s\n' pgbaton lab/scripts/*.sh lab/kubernetes/{kube,*.sh} | "${where[@]}" xargs --max-args=1 "${shellcheck[@]}"
     "${where[@]}" "${shellcheck[@]}" --external-sources --source-path=SCRIPTDIR \
-        .ci/run lab/scripts/netns/bin/java release/{,etcd/}*.sh release/images/* lab/kubernetes/drivers/run \
+        .ci/run commit-guard/install.sh lab/scripts/netns/bin/java release/{,etcd/}*.sh release/images/* lab/kubernetes/drivers/run \
         k8s/make-secrets k8s/images/* pipelines/{common.sh,get-command,check,apply,wait,measure,approved} ansible/roles/*/files/*.sh \
         packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
         share/pgbaton-archive

@@ -83,7 +83,7 @@ find_executables() {
 # Installs what the core suite needs. test-install.sh adds the rest, if the selected tests need it.
 install_core() {
     if [[ $mode == toolbox ]]; then
-        ensure_toolbox
+        ensure_lab_toolbox
         add_packages "the linters and kustomize" "shellcheck pyflakes3 ansible-lint kustomize" shellcheck pyflakes3 ansible-lint kustomize ||
             die "PGBATON_TOOLBOX=host, but this machine lacks tools for the tests." "Install them: apt-get install shellcheck pyflakes3 ansible-lint kustomize"
         ensure_helm || say "the tests of the Helm chart will be skipped"

@@ -100,7 +100,12 @@ ensure_helm() { from_conda helm kubernetes-helm helm && { [[ -x $toolbox/usr/bin
 
 ensure_api_server() { from_conda kubernetes "kubernetes-server=1.34 kubernetes-client=1.34" kube-apiserver; }
 
-# require_lab_postgres ARGUMENT...: installs the major versions that a lab command with these arguments needs.
+ensure_lab_toolbox() {
+    ensure_toolbox
+    require_postgres 17
+}
+
+# require_lab_postgres ARGUMENT...: installs the other major versions that a lab command with these arguments needs.
 require_lab_postgres() {
     if [[ " $* " =~ \ --postgres[\ =](15|16|18|19)\  ]]; then require_postgres "${BASH_REMATCH[1]}"; fi
     if [[ " $* " == *" --upgrade "* ]]; then require_postgres 18; fi
@@ -135,8 +140,10 @@ from_conda() {
     return "$failed"
 }
 
-# Installs the tools that inspect the files to be packaged.
+# Installs the tools that inspect the files to be packaged, and builds the commit guard for each version of PostgreSQL.
 ensure_pack_packages() {
+    local major
+    for major in 15 16 17 18 19; do require_postgres $major; done
     add_packages "the packaging tools" "${pack_packages[*]}" readelf unzip ||
         die "PGBATON_TOOLBOX=host, but this machine lacks the packaging tools." "Install them: apt-get install ${pack_packages[*]}"
 }

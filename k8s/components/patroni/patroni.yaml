@@ -24,6 +24,7 @@ bootstrap:
       use_pg_rewind: true
       parameters:
         max_wal_senders: 20
+        shared_preload_libraries: pgbaton_commit_guard
         # pgbaton backs up no cluster that Patroni runs: have your own archive_command, and then turn it on.
         archive_mode: "off"
   initdb: [{ encoding: UTF8 }, { locale: C.UTF-8 }, data-checksums, { auth-local: peer }, { auth-host: scram-sha-256 }]

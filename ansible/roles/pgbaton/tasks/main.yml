@@ -88,7 +88,7 @@
 
 - name: Check whether the pgbaton packages are recent enough for this playbook
   ansible.builtin.stat:
-    path: /usr/lib/systemd/system/pgbaton@health-monitor.service.d/10-passwords.conf
+    path: /usr/lib/postgresql/17/lib/pgbaton_commit_guard.so
   register: pgbaton_new_enough
 
 - name: Fail if the pgbaton packages are too old

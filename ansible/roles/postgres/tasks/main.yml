@@ -132,6 +132,17 @@
     state: started
   when: not postgres_led or postgres_has_data.stat.exists
 
+# After a takeover, or if another file overrides pgbaton.conf, the list is elsewhere.
+- name: Add the commit guard to the preloaded libraries
+  ansible.builtin.script:
+    cmd: commit-guard.sh {{ postgres_programs }} {{ postgres_settings }}/postgresql.conf
+  become: true
+  become_user: postgres
+  register: postgres_guard
+  changed_when: postgres_guard.stdout | trim != ''
+  notify: Reload PostgreSQL
+  when: postgres_has_data.stat.exists
+
 # Reload now, so that the primary's pg_hba.conf accepts a new host before that host clones it.
 - name: Reload PostgreSQL if its configuration changed
   ansible.builtin.meta: flush_handlers

@@ -315,11 +315,11 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Starts the servers of an additional cluster, whose first node is its primary. They stop with
-     * this lab, but are not included in {@link #nodes} and {@link #hosts}.
+     * Starts the nodes of an additional cluster, whose first node is its primary, and then its
+     * pools. They stop with this lab, but are not included in {@link #nodes} and {@link #hosts}.
      */
-    public void startFurther(List<PostgresServer> nodes, PgBouncerServer pool) {
-        starting.startAdditionalCluster(nodes, pool);
+    public void startFurther(List<PostgresServer> nodes, PgBouncerServer... pools) {
+        starting.startAdditionalCluster(nodes, List.of(pools));
     }
 
     /**

@@ -97,11 +97,11 @@ final class LabStart {
     }
 
     /** Starts the servers of an additional cluster, whose first node is its primary. */
-    void startAdditionalCluster(List<PostgresServer> nodes, Server pool) {
+    void startAdditionalCluster(List<PostgresServer> nodes, List<Server> pools) {
         nodes.forEach(LabStart::requireFreePorts);
         startInParallel(List.copyOf(nodes), text -> {});
         awaitStreams(nodes);
-        startInParallel(List.of(pool), text -> {});
+        startInParallel(pools, text -> {});
     }
 
     /** Starts a server that ran before. */

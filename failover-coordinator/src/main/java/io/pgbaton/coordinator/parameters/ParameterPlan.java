@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.parameters;
 
 import io.pgbaton.cluster.domain.ManagedParameters;
+import io.pgbaton.cluster.spec.CommitGuard;
 import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.coordinator.parameters.NodeParameters.State;
 import java.util.Map;
@@ -70,12 +71,13 @@ record ParameterPlan(
             NodeParameters node,
             String role) {
         State state = node.of(name);
+        String full = withCommitGuard(name, value, state);
         ManagedParameters.Entry before = node.recorded().entries().get(name);
         String refusal = rejection != null ? rejection : refusal(name, value, node, role);
         if (refusal == null) {
             record.entries().put(name, new ManagedParameters.Entry(value, fallback(state), null));
-            if (!isWritten(name, value, state)) {
-                writes.put(name, Optional.of(value));
+            if (!isWritten(name, full, state)) {
+                writes.put(name, Optional.of(full));
             }
             return;
         }
@@ -86,9 +88,18 @@ record ParameterPlan(
         if (rejection != null
                 && state.granted()
                 && state.pending()
-                && isWritten(name, value, state)) {
+                && isWritten(name, full, state)) {
             writes.put(name, Optional.of(state.running()));
         }
+    }
+
+    /** Keeps a declared list of libraries from removing the commit guard of a node that has it. */
+    private static String withCommitGuard(String name, String value, State state) {
+        boolean removes =
+                name.equals(CommitGuard.PARAMETER)
+                        && !CommitGuard.isListedIn(value)
+                        && CommitGuard.isListedIn(state.running() + "," + state.written());
+        return removes ? value + "," + CommitGuard.LIBRARY : value;
     }
 
     /** Keeps the entry until the server runs without the value, so that its start is checked. */

@@ -123,6 +123,32 @@ class ParameterPlanTest {
         assertThat(plan.writes()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    pgaudit                      | pgbaton_commit_guard              |                               | pgaudit,pgbaton_commit_guard
+                    pgaudit                      | "$libdir/pgbaton_commit_guard.so" |                               | pgaudit,pgbaton_commit_guard
+                    pgaudit                      | pgaudit                           | pgaudit, pgbaton_commit_guard |
+                    pgbaton_commit_guard,pgaudit | pgbaton_commit_guard              |                               | pgbaton_commit_guard,pgaudit
+                    pgaudit                      | old_pgbaton_commit_guard          |                               | pgaudit
+                    """)
+    void shouldKeepTheCommitGuardInADeclaredListOfLibraries(
+            String declared, String running, @Nullable String written, @Nullable String write) {
+        // Given
+        String name = "shared_preload_libraries";
+        State state = new State("postmaster", running, written, true, false, false);
+
+        // When
+        ParameterPlan plan =
+                plan(Map.of(name, declared), node(ManagedParameters.NONE, name, state));
+
+        // Then
+        assertThat(plan.writes().getOrDefault(name, Optional.empty()))
+                .isEqualTo(Optional.ofNullable(write));
+    }
+
     private static ParameterPlan plan(Map<String, String> declared, NodeParameters node) {
         return ParameterPlan.of(declared, Map.of(), node, "pgbaton");
     }

@@ -111,6 +111,7 @@ public final class ChaosRun {
         PendingStarts pendingStarts = new PendingStarts();
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         new ClusterHealth(lab, etcd).await();
+        Publisher publisher = Publisher.start(lab, lab.primary().orElseThrow());
         for (int i = first; i < plan.rounds().size(); i++) {
             List<PlannedFault> faults = injectable(lab, i);
             if (faults.isEmpty()) {
@@ -118,7 +119,7 @@ public final class ChaosRun {
             }
             RoundResult result;
             try {
-                result = new Round(lab, i + 1, faults, earlierRounds, pendingStarts).run();
+                result = new Round(lab, i + 1, faults, earlierRounds, pendingStarts).run(publisher);
             } catch (RuntimeException e) {
                 failed(lab, i, e);
                 return i + 1;

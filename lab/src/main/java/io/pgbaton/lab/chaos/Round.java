@@ -22,7 +22,6 @@ import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.LabFailure;
-import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.load.LoadReport;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.nio.file.Path;
@@ -81,7 +80,7 @@ final class Round {
      *
      * @throws LabFailure if the clients cannot start or a fault cannot be injected
      */
-    RoundResult run() {
+    RoundResult run(Publisher publisher) {
         pendingStarts.await(planned);
         Topology before = etcd.get(Key.topology(LabClusterFile.CLUSTER)).orElseThrow();
         try (History history = new History(directory.resolve("history.jsonl.gz"));
@@ -90,6 +89,7 @@ final class Round {
                         Load.start(
                                 lab,
                                 () -> watch.topology().primary(),
+                                publisher,
                                 history,
                                 number * LISTS_PER_ROUND)) {
             load.awaitBegin(SERVICE);
@@ -187,11 +187,8 @@ final class Round {
                             primary, number * LISTS_PER_ROUND, (number + 1) * LISTS_PER_ROUND);
             HistoryJudgement judgement = HistoryJudge.judge(history.operations(), finals);
             violations.addAll(judgement.violations());
-            long[] inserts = load.acknowledgedIds();
-            for (long id : LoadClient.missing(primary, inserts)) {
-                violations.add(new Violation(Kind.LOST_INSERT, "id " + id));
-            }
-            earlierRounds.keep(finals, inserts);
+            violations.addAll(load.lostInserts(primary, SERVICE));
+            earlierRounds.keep(finals, load.acknowledgedIds());
             return Optional.of(judgement);
         } catch (SQLException e) {
             violations.add(

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The result of one chaos round.
@@ -39,6 +40,13 @@ public record RoundResult(
         Optional<HistoryJudgement> judgement,
         List<Violation> violations,
         Path folder) {
+
+    private static final Set<Kind> LOSSES =
+            Set.of(
+                    Kind.LOST_WRITE,
+                    Kind.LOST_INSERT,
+                    Kind.LOST_CANCELED_INSERT,
+                    Kind.LOST_SUBSCRIBED_ROW);
 
     /** An injected fault and its target. */
     public record Injected(PlannedFault planned, String target) {}
@@ -72,9 +80,7 @@ public record RoundResult(
 
     /** Returns the number of acknowledged writes that were lost. */
     public long lost() {
-        return violations.stream()
-                .filter(v -> v.kind() == Kind.LOST_WRITE || v.kind() == Kind.LOST_INSERT)
-                .count();
+        return violations.stream().filter(v -> LOSSES.contains(v.kind())).count();
     }
 
     /** Returns whether the round had no violations. */

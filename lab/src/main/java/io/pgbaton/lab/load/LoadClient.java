@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
+import org.postgresql.jdbc.PgStatement;
 
 /**
  * A write load: several connections insert single rows with unique ids in autocommit mode, at a
@@ -31,6 +32,7 @@ public final class LoadClient implements AutoCloseable {
 
     private final Connector connector;
     private final long interval;
+    private final Duration cancelAfter;
     private final AtomicLong nextId;
     private final AtomicLong failedStatements = new AtomicLong();
     private final AtomicLong failedConnects = new AtomicLong();
@@ -39,8 +41,9 @@ public final class LoadClient implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopping;
 
-    private LoadClient(Connector connector, int connections, int perSecond) {
+    private LoadClient(Connector connector, int connections, int perSecond, Duration cancelAfter) {
         this.connector = connector;
+        this.cancelAfter = cancelAfter;
         this.interval = Duration.ofSeconds(1).toNanos() * connections / perSecond;
         // Ids must be unique across all loads on one cluster, because they share the table.
         this.nextId = new AtomicLong(System.currentTimeMillis() << 20);
@@ -52,8 +55,14 @@ public final class LoadClient implements AutoCloseable {
      * @param perSecond the total inserts per second over all connections
      */
     public static LoadClient start(Connector connector, int connections, int perSecond) {
-        LoadClient client = new LoadClient(connector, connections, perSecond);
-        client.makeTable();
+        return start(connector, connections, perSecond, Duration.ZERO);
+    }
+
+    /** Starts clients whose driver cancels an insert after the given time, unless that is zero. */
+    public static LoadClient start(
+            Connector connector, int connections, int perSecond, Duration cancelAfter) {
+        LoadClient client = new LoadClient(connector, connections, perSecond, cancelAfter);
+        createTable(connector);
         long begin = System.nanoTime();
         for (int i = 0; i < connections; i++) {
             Acknowledgements ownAcknowledgements = new Acknowledgements();
@@ -177,7 +186,8 @@ public final class LoadClient implements AutoCloseable {
         stop();
     }
 
-    private void makeTable() {
+    /** Creates the table, unless it exists. */
+    public static void createTable(Connector connector) {
         try (Connection connection = connector.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE IF NOT EXISTS " + TABLE + " (id bigint PRIMARY KEY)");
@@ -213,6 +223,7 @@ public final class LoadClient implements AutoCloseable {
         Priority.AWAITED.take();
         try (PreparedStatement insert =
                 connection.prepareStatement("INSERT INTO " + TABLE + " (id) VALUES (?)")) {
+            insert.unwrap(PgStatement.class).setQueryTimeoutMs(cancelAfter.toMillis());
             while (!stopping) {
                 long wait = due - System.nanoTime();
                 if (wait > 0) {

@@ -22,6 +22,7 @@ final class PatroniSettings {
             min_wal_size = 2MB
             wal_receiver_timeout = 3s
             wal_retrieve_retry_interval = 1s
+            shared_preload_libraries = pgbaton_commit_guard
             log_timezone = UTC
             timezone = UTC
             """;

@@ -39,6 +39,11 @@ public record PostgresPrograms(RunFolder run) {
         return DIRECTORY.formatted(DEFAULT_VERSION);
     }
 
+    /** Returns whether the commit guard is installed. A lab without privileges cannot build it. */
+    boolean hasCommitGuard() {
+        return Files.exists(Path.of(folder(), "../lib/pgbaton_commit_guard.so"));
+    }
+
     private int version() {
         try {
             return Files.exists(file())

@@ -244,6 +244,9 @@ public record PostgresServer(
 
     private String settings() {
         return PostgresSettings.configuration(name, address, sockets())
+                + (new PostgresPrograms(run).hasCommitGuard()
+                        ? ""
+                        : "shared_preload_libraries = ''\n")
                 + (small ? PostgresSettings.SMALL_NODE_SETTINGS : "")
                 + new BusyProfile(run).settings()
                 + tls().node(name)

@@ -59,8 +59,7 @@ final class PostgresSettings {
         # With the default of 5 s a promotion that arrives while the stream breaks sleeps 5 s.
         # A standby without a primary starts a WAL receiver at this interval.
         wal_retrieve_retry_interval = 1s
-        # Saves a standby that begins to stream the loading of libpq (docs/install/servers.md).
-        shared_preload_libraries = 'libpqwalreceiver'
+        shared_preload_libraries = 'pgbaton_commit_guard'
         wal_receiver_timeout = 3s
         tcp_keepalives_idle = 30
         tcp_keepalives_interval = 10

@@ -6,6 +6,7 @@ import io.pgbaton.connect.node.Sql;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.CommandJvm;
+import io.pgbaton.lab.server.PostgresPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,6 +69,9 @@ final class UnmanagedServers implements AutoCloseable {
                 "autovacuum = off");
         // Each base backup ends with a checkpoint, which would remove WAL that a standby needs.
         server.append("postgresql.conf", "wal_keep_size = 256MB");
+        if (major >= PostgresPrograms.OLDEST) {
+            server.append("postgresql.conf", "shared_preload_libraries = pgbaton_commit_guard");
+        }
         server.append("postgresql.conf", settings);
         server.append(
                 "pg_hba.conf",

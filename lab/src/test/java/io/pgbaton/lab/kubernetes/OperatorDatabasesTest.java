@@ -157,7 +157,9 @@ abstract class OperatorDatabasesTest {
                         ORDERS.sql(
                                 "select count(*) > 0, current_setting('shared_buffers'), '[1]'::vector from pg_stat_statements"))
                 .containsExactly("t|64MB|[1]");
-        assertThat(statementLimits()).containsOnly("700");
+        assertThat(onEachNode("pg_stat_statements.max")).containsOnly("700");
+        assertThat(onEachNode("shared_preload_libraries"))
+                .containsOnly("libpqwalreceiver,pg_stat_statements,pgbaton_commit_guard");
     }
 
     @Test
@@ -181,16 +183,15 @@ abstract class OperatorDatabasesTest {
 
         // Then
         ORDERS.awaitCondition("Healthy", "True");
-        assertThat(statementLimits()).containsOnly("700");
+        assertThat(onEachNode("pg_stat_statements.max")).containsOnly("700");
         ORDERS.edit("parameters: { pg_stat_statements.max: 700 }");
         ORDERS.awaitSettled();
         assertThat(ORDERS.timeline()).isEqualTo(timeline);
     }
 
-    private static List<String> statementLimits() {
+    private static List<String> onEachNode(String setting) {
         return Stream.of("orders-0", "orders-1", "orders-2")
-                .map(node ->
-                        ORDERS.psql(node, "postgres", "show pg_stat_statements.max").getFirst())
+                .map(node -> ORDERS.psql(node, "postgres", "show " + setting).getFirst())
                 .toList();
     }
 

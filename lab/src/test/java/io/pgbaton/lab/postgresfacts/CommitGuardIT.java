@@ -34,13 +34,8 @@ class CommitGuardIT {
 
     /** Logs every statement, because logging also raises the error of a pending cancel request. */
     @BeforeAll
-    static void loadTheModule() {
-        asSuperuser(
-                """
-                alter system set shared_preload_libraries = pgbaton_commit_guard;
-                alter role app set log_min_duration_statement = 0\
-                """);
-        facts.restart(facts.primary());
+    static void logStatements() {
+        asSuperuser("alter role app set log_min_duration_statement = 0");
     }
 
     @AfterEach

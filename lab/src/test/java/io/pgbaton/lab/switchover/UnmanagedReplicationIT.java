@@ -46,41 +46,31 @@ class UnmanagedReplicationIT {
     private final Lab lab = CLUSTER.lab();
 
     @Test
-    void shouldRefuseUntilTheSubscriptionWaitsForStandbysAndThenLoseNoRow()
+    void shouldLoseNoRowOfADefaultSubscription() throws ExecutionException, InterruptedException {
+        switchOverWhileSubscribed(() ->
+                assertThat(LabAdoption.cli(lab, "switchover", "--dry-run"))
+                        .doesNotContain("subscription"));
+    }
+
+    @Test
+    void shouldRefuseWithoutTheCommitGuardUntilTheSubscriptionWaitsForStandbys()
             throws ExecutionException, InterruptedException {
         // Given
-        inOrders("create table feed (id serial primary key); grant select on feed to app");
-        try (StagingCopy publisher =
-                new StagingCopy(lab, primary().name()).startAsPrimary(StagingCopy.ADDRESS)) {
-            publisher.execute("create table stop (); create publication feed for table feed");
-            subscribe();
-            FutureTask<String> publishing = new FutureTask<>(() -> publisher.execute(PUBLISH));
-            Thread.startVirtualThread(publishing);
-            String old = primary().name();
+        restartAfter("alter system set shared_preload_libraries = libpqwalreceiver");
 
-            // When
-            String refusal = refusal("switchover");
-            String restart = refusal("restart", "--node", old);
-            String warning = LabAdoption.cli(lab, "switchover", "--dry-run", "--force");
-            inOrders(FIX);
-            long before = rows("count(*)");
-            Await.until("more rows to arrive", TIMEOUT, () -> rows("count(*)") > before + 100);
-            LabAdoption.cli(lab, "switchover");
-            publisher.execute("insert into stop default values");
-            publishing.get();
-
+        // When
+        switchOverWhileSubscribed(() -> {
             // Then
-            assertThat(refusal).contains("to fix", FIX, "--force", "was refused");
-            assertThat(restart).contains(FIX);
-            assertThat(warning).contains("warning: subscription \"Feed\" can lose rows");
-            assertThat(primary().name()).isNotEqualTo(old);
-            long last =
-                    Long.parseLong(
-                            publisher.execute("insert into feed default values returning id"));
-            Await.until("the last row to arrive", TIMEOUT, () -> rows("max(id)") == last);
-            assertThat(rows("count(*)")).isEqualTo(last);
-            inOrders("drop subscription \"Feed\"; drop table feed");
-        }
+            assertThat(refusal("switchover")).contains("to fix", FIX, "--force", "was refused");
+            assertThat(refusal("restart", "--node", primary().name())).contains(FIX);
+            assertThat(LabAdoption.cli(lab, "switchover", "--dry-run", "--force"))
+                    .contains(
+                            "warning: subscription \"Feed\" can lose rows",
+                            "runs without the commit guard");
+            inOrders(FIX);
+        });
+        restartAfter("alter system reset shared_preload_libraries");
+        assertThat(LabAdoption.cli(lab, "switchover", "--dry-run")).doesNotContain("commit guard");
     }
 
     @Test
@@ -106,6 +96,41 @@ class UnmanagedReplicationIT {
         } finally {
             archiver.destroy();
         }
+        Health.await(lab);
+    }
+
+    /** Switches over while rows arrive, and checks that the new primary receives all of them. */
+    private void switchOverWhileSubscribed(Runnable first)
+            throws ExecutionException, InterruptedException {
+        inOrders("create table feed (id serial primary key); grant select on feed to app");
+        try (StagingCopy publisher =
+                new StagingCopy(lab, primary().name()).startAsPrimary(StagingCopy.ADDRESS)) {
+            publisher.execute("create table stop (); create publication feed for table feed");
+            subscribe();
+            FutureTask<String> publishing = new FutureTask<>(() -> publisher.execute(PUBLISH));
+            Thread.startVirtualThread(publishing);
+            String old = primary().name();
+            first.run();
+            long before = rows("count(*)");
+            Await.until("more rows to arrive", TIMEOUT, () -> rows("count(*)") > before + 100);
+            LabAdoption.cli(lab, "switchover");
+            publisher.execute("insert into stop default values");
+            publishing.get();
+
+            assertThat(primary().name()).isNotEqualTo(old);
+            long last =
+                    Long.parseLong(
+                            publisher.execute("insert into feed default values returning id"));
+            Await.until("the last row to arrive", TIMEOUT, () -> rows("max(id)") == last);
+            assertThat(rows("count(*)")).isEqualTo(last);
+            inOrders("drop subscription \"Feed\"; drop table feed");
+        }
+        Health.await(lab);
+    }
+
+    private void restartAfter(String statement) {
+        lab.nodes().forEach(node -> node.asSuperuser(statement + "; select pg_reload_conf();"));
+        LabAdoption.cli(lab, "restart");
         Health.await(lab);
     }
 

@@ -218,6 +218,9 @@ final class Loss {
         primary.fitness()
                 .subscriptions()
                 .forEach(one -> but.add("the last rows of subscription " + one.name()));
+        if (!primary.fitness().settings().hasCommitGuard()) {
+            but.add("commits that reported success although their client canceled them");
+        }
         ServerVersion version = primary.fitness().settings().version();
         if (version.synchronousCommitFix().isPresent()) {
             but.add(

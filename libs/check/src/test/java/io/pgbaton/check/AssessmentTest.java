@@ -86,6 +86,20 @@ class AssessmentTest {
     }
 
     @Test
+    void shouldReportCanceledCommitsAsALossWithoutTheCommitGuard() {
+        // Given
+        Scene scene = new Scene(2).synchronous("db2", 2);
+        scene.db(1).fit.set("shared_preload_libraries", "");
+
+        // When
+        CheckReport report = scene.report();
+
+        // Then
+        assertThat(report.loss()).isEqualTo(CheckReport.Answer.YES);
+        assertThat(report.summary()).contains("although their client canceled them could be lost");
+    }
+
+    @Test
     void shouldReportWhichStandbyOfAQuorumMustBePromoted() {
         assertThat(new Scene(3).synchronous("ANY 1 (db2, db3)", 2, 3).report().summary())
                 .endsWith(

@@ -15,6 +15,10 @@ public record Violation(Kind kind, String text) {
         LOST_WRITE,
         /** An acknowledged insert of a unique id is missing from the final data. */
         LOST_INSERT,
+        /** The same, for a client whose driver cancels slow statements. */
+        LOST_CANCELED_INSERT,
+        /** A row is missing, although the subscription has received later ones. */
+        LOST_SUBSCRIBED_ROW,
         /** Data that was present at the end of an earlier round is missing. */
         LOST_HISTORY,
         /** A transaction that failed before its COMMIT took effect. */

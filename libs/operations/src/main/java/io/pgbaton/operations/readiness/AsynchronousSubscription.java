@@ -1,5 +1,6 @@
 package io.pgbaton.operations.readiness;
 
+import io.pgbaton.cluster.spec.CommitGuard;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
@@ -9,9 +10,9 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * A logical subscription whose commits do not wait for a standby, which is PostgreSQL's default. It
- * confirms changes to its publisher as soon as the primary has flushed them, so the publisher does
- * not send them again to a new primary that lacks them.
+ * A logical subscription whose commits do not wait for a standby, which is PostgreSQL's default, on
+ * a server without the commit guard. It confirms changes to its publisher as soon as the primary
+ * has flushed them, so the publisher does not send them again to a new primary that lacks them.
  *
  * @param name the subscription's name, as an SQL identifier
  * @param database its database, as an SQL identifier
@@ -31,10 +32,17 @@ public record AsynchronousSubscription(String name, String database, boolean ena
              order by 2, 1\
             """;
 
-    /** Returns such subscriptions of all databases of a server. This needs no privilege. */
+    private static final String LIBRARIES = "show " + CommitGuard.PARAMETER;
+
+    /** Returns such subscriptions of all databases of a server. */
     public static List<AsynchronousSubscription> read(Session session, Duration timeout)
             throws NodeException {
         Rows rows = session.query(QUERY, timeout);
+        if (rows.isEmpty()
+                || CommitGuard.isListedIn(
+                        session.query(LIBRARIES, timeout).text(0, CommitGuard.PARAMETER))) {
+            return List.of();
+        }
         return IntStream.range(0, rows.size())
                 .mapToObj(row ->
                         new AsynchronousSubscription(

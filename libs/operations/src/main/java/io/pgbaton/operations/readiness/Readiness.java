@@ -1,6 +1,7 @@
 package io.pgbaton.operations.readiness;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.CommitGuard;
 import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.cluster.spec.Quantity;
 import java.time.Duration;
@@ -102,7 +103,8 @@ public record Readiness(
         SortedMap<String, String> unknown = new TreeMap<>();
         boolean synchronous =
                 managedBy == ManagedBy.PGBATON
-                        || nodes.values().stream()
+                        ? spec.durability().synchronousStandbys() > 0
+                        : nodes.values().stream()
                                 .anyMatch(of -> !of.inRecovery() && namesStandbys(of.settings()));
         for (ClusterSpec.Node node : spec.nodes()) {
             NodeFitness fitness = nodes.get(node.name());
@@ -186,6 +188,13 @@ public record Readiness(
             settings.version()
                     .synchronousCommitDefect()
                     .ifPresent(text -> found.add(ReadinessFinding.weak(node, text)));
+            if (!settings.hasCommitGuard()) {
+                found.add(
+                        ReadinessFinding.weak(
+                                node,
+                                "runs without the commit guard, so a failover can lose canceled commits that reported success, and rows of subscriptions; "
+                                        + commitGuardRemedy(settings)));
+            }
         }
         Duration idle = settings.idleSlotTimeout();
         if (!idle.isZero()) {
@@ -200,6 +209,16 @@ public record Readiness(
                                                     ServerSettings.IDLE_SLOTS, "0"))));
         }
         return found;
+    }
+
+    private static String commitGuardRemedy(ServerSettings settings) {
+        if (settings.version().major() < 15) {
+            return "that module needs PostgreSQL 15 or later";
+        }
+        return CommitGuard.isListedIn(settings.get(CommitGuard.PARAMETER).next())
+                ? "a restart loads it"
+                : "install the module, add %s to %s, and restart (docs/install/commit-guard.md)"
+                        .formatted(CommitGuard.LIBRARY, CommitGuard.PARAMETER);
     }
 
     /**

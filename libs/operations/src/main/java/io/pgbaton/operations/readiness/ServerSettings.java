@@ -1,5 +1,6 @@
 package io.pgbaton.operations.readiness;
 
+import io.pgbaton.cluster.spec.CommitGuard;
 import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.operations.adoption.ServerVersion;
 import java.time.Duration;
@@ -59,6 +60,7 @@ public record ServerSettings(
                             Parameters.LIMITS,
                             List.of(
                                     "server_version_num",
+                                    CommitGuard.PARAMETER,
                                     "recovery_target_timeline",
                                     "hot_standby",
                                     "wal_level",
@@ -156,6 +158,11 @@ public record ServerSettings(
      */
     long bytes(String name) {
         return Long.parseLong(get(name).now()) << 20;
+    }
+
+    /** Returns whether the running server has loaded the commit guard. */
+    public boolean hasCommitGuard() {
+        return CommitGuard.isListedIn(get(CommitGuard.PARAMETER).now());
     }
 
     public ServerVersion version() {

@@ -1,6 +1,7 @@
 package io.pgbaton.operations.readiness;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.CommitGuard;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -293,9 +294,11 @@ final class SettingDifferences {
         Set<String> missing = libraries(pair.primary.setting(setting));
         missing.removeAll(libraries(pair.standby.setting(setting)));
         if (!pair.allows(setting)) {
-            // Preloading libpqwalreceiver only makes a standby connect faster.
+            // Preloading libpqwalreceiver only makes a standby connect faster, and a missing
+            // commit guard has its own finding.
             missing.stream()
                     .filter(library -> !library.equals("libpqwalreceiver"))
+                    .filter(library -> !library.equals(CommitGuard.LIBRARY))
                     .forEach(library ->
                             pair.reportDifference(
                                     "library:" + library,

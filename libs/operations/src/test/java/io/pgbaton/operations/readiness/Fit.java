@@ -47,6 +47,7 @@ public final class Fit {
                         "wal_receiver_timeout", "3000")
                 .forEach(this::set);
         set("recovery_min_apply_delay", "0");
+        set("shared_preload_libraries", "pgbaton_commit_guard");
         set("server_version_num", "180001");
         set(ServerSettings.IDLE_SLOTS, "0");
     }

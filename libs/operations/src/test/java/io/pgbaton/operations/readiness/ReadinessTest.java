@@ -182,6 +182,31 @@ class ReadinessTest {
     }
 
     @Test
+    void shouldSayWhatIsNotGuaranteedWithoutTheCommitGuard() {
+        // Given
+        String name = "shared_preload_libraries";
+        put(1, Fit.node(1).set(name, "pgaudit"));
+        put(2, Fit.node(2).set(name, "", "pgbaton_commit_guard", "configuration file", false));
+
+        // When
+        Readiness readiness = readiness();
+
+        // Then
+        assertThat(readiness.messages())
+                .allMatch(text -> text.contains("can lose canceled commits"))
+                .satisfiesExactly(
+                        first ->
+                                assertThat(first)
+                                        .startsWith("pg1:")
+                                        .contains("add pgbaton_commit_guard to " + name),
+                        second ->
+                                assertThat(second)
+                                        .startsWith("pg2:")
+                                        .endsWith("a restart loads it"));
+        assertThat(readiness.isCritical()).isFalse();
+    }
+
+    @Test
     void shouldReportASubscriptionThatCanLoseRowsWithItsFix() {
         // Given
         put(1, Fit.node(1).subscribing(new AsynchronousSubscription("\"Feed\"", "orders", false)));

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# install-commit-guard.sh SOURCES VERSION: builds the commit guard, and installs it for that version of PostgreSQL. Runs in the toolbox.
+# install.sh VERSION: builds the commit guard, and installs it for that version of PostgreSQL. Runs in the toolbox and in the images' build.
 set -euo pipefail
-sources=$1 version=$2
+version=$1
 home=/usr/lib/postgresql/$version
 work=$(mktemp --directory /var/tmp/commit-guard.XXXXXX)
 trap 'rm -rf -- "$work"' EXIT
-cd "$work"
 # A copy, because the checkout may contain objects that were built for another version.
-cp "$sources"/{Makefile,*.c} .
+cp "$(dirname -- "$0")"/{Makefile,*.c} "$work"
+cd "$work"
 
 # Only the headers are unpacked, because the package depends on Clang and LLVM.
 if [[ ! -d $("$home/bin/pg_config" --includedir-server) ]]; then
@@ -18,9 +18,10 @@ if [[ ! -d $("$home/bin/pg_config" --includedir-server) ]]; then
     dpkg-deb --fsys-tarfile ./*.deb | tar --extract --directory=/ ./usr/include
 fi
 
-# conda-forge builds PostgreSQL with its own compiler, and with a glibc that still has this header.
+# conda-forge builds PostgreSQL with its own compiler and library path, and with a glibc that still has this header.
 touch xlocale.h
-make "PG_CONFIG=$home/bin/pg_config" CC=gcc
+# Debugging information would contain the temporary directory's name, and so differ in each build.
+make "PG_CONFIG=$home/bin/pg_config" CC=gcc COPT=-g0 LDFLAGS=-Wl,-z,relro,-z,now
 # The file is replaced by renaming, because a server may have it loaded.
-install --mode=755 pgbaton_commit_guard.so "$home/lib/pgbaton_commit_guard.new"
+install --mode=644 pgbaton_commit_guard.so "$home/lib/pgbaton_commit_guard.new"
 mv "$home/lib/pgbaton_commit_guard.new" "$home/lib/pgbaton_commit_guard.so"
