@@ -221,6 +221,7 @@ components:
                     failover: true
                     synced: true
                     valid: true
+              commitsLocally: false
             heartbeat:
               epoch: 1
               outcome: COMMITTED

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *     or a similar limit is lower than on its primary; null if the monitor does not report this
  * @param logicalDecoding the node's logical replication slots; null before PostgreSQL 17, and if
  *     the monitor does not report them
+ * @param commitsLocally whether {@code synchronous_commit} is {@code off} or {@code local} for the
+ *     whole server; null if the monitor does not report this
  */
 public record NodeState(
         boolean inRecovery,
@@ -51,7 +53,8 @@ public record NodeState(
         @Nullable Double lagSeconds,
         @Nullable Boolean delayed,
         @Nullable Boolean limitTooLow,
-        @Nullable LogicalDecoding logicalDecoding) {
+        @Nullable LogicalDecoding logicalDecoding,
+        @Nullable Boolean commitsLocally) {
 
     /** The placeholder for a status that the monitor's role has no privilege to read. */
     public static final String HIDDEN = "hidden";

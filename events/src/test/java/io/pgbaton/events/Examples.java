@@ -160,7 +160,8 @@ final class Examples {
                 new NodeState.LogicalDecoding(
                         "\"pgbaton_none\"",
                         true,
-                        List.of(new NodeState.LogicalSlot("debezium", true, true, true))));
+                        List.of(new NodeState.LogicalSlot("debezium", true, true, true))),
+                false);
     }
 
     private static Map<String, Long> steps() {

@@ -72,7 +72,7 @@ final class PrepareCommand implements Callable<Integer> {
     @Option(
             names = "--discard",
             description =
-                    "After a site failover, do not save a copy of a data directory with commits that the new active site lacks (docs/operate/sites.md).")
+                    "After a forced failover, do not save a copy of a data directory with acknowledged commits that the new primary lacks.")
     private boolean discard;
 
     PrepareCommand(Pgbaton root) {

@@ -19,13 +19,16 @@ final class RejoinLines {
         for (Rejoin rejoin : status.rejoins()) {
             Rejoin.Lost lost = rejoin.lost();
             lines.add(
-                    "%s  %s, %s %s%s"
+                    "%s  %s, %s %s%s%s"
                             .formatted(
                                     rejoin.told() ? "rejoined" : "rejoining",
                                     rejoin.node(),
                                     rejoin.how().label(),
                                     Times.since(rejoin.at(), status.at()),
-                                    lost == null ? "" : ": lost " + lost));
+                                    lost == null ? "" : ": lost " + lost,
+                                    rejoin.kept() == null
+                                            ? ""
+                                            : "; its previous data is saved in " + rejoin.kept()));
         }
         status.toReclone()
                 .forEach((node, epoch) ->

@@ -98,7 +98,12 @@ final class StatusText {
                             + ": "
                             + topology.why());
             lines.add(
-                    "rule      " + rule(topology.rule()) + (status.degraded() ? ", DEGRADED" : ""));
+                    "rule      "
+                            + rule(
+                                    topology.ruleWasEdited()
+                                            ? topology.rule()
+                                            : topology.effectiveRule())
+                            + (status.degraded() ? ", DEGRADED" : ""));
             QuorumRule pending = topology.pending();
             if (pending != null) {
                 lines.add("pending   " + rule(pending));

@@ -146,6 +146,7 @@ public final class Vetoes {
         List<QuorumRule> rules = Quorum.rules(topology, journalStore.epochs());
         Optional<CandidateChoice.Outcome.Refused> dry =
                 DryCheck.checkAutomatic(context.spec(), rules, evidence, primary, primary)
+                        .or(() -> AsyncDataLossEstimate.vetoAfterEdit(topology))
                         .or(() ->
                                 dataLoss.veto(
                                         context.spec(),

@@ -18,6 +18,7 @@ import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.maintenance.ClusterMaintenance;
+import io.pgbaton.coordinator.maintenance.UnconfirmedCommits;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.readiness.SealDiagnosis;
 import io.pgbaton.coordinator.recovery.Adoption;
@@ -61,6 +62,7 @@ final class StreamingEngine implements ActiveSiteEngine {
     private final ReadinessWatch readiness;
     private final SealDiagnosis diagnosis;
     private final OutcomeHandler outcomes;
+    private final UnconfirmedCommits unconfirmed = new UnconfirmedCommits(System::nanoTime);
     private boolean idle;
 
     StreamingEngine(
@@ -154,6 +156,9 @@ final class StreamingEngine implements ActiveSiteEngine {
         if (advanceRestoreIfRunning(round.from()) || handleOutdatedEtcd(round.from(), evidence)) {
             return;
         }
+        if (open == null && recordUnconfirmedCommits(topology)) {
+            return;
+        }
         maintenance.restartBlockedStandbys(evidence, open != null);
         if (open == null) {
             maintenance.endSilentStreams(topology, evidence);
@@ -184,6 +189,19 @@ final class StreamingEngine implements ActiveSiteEngine {
             case NextStep.FailOver r -> replace(round);
             case NextStep.Keep k -> keep(round);
         }
+    }
+
+    /** Returns whether the topology has changed, so that the round must begin again. */
+    private boolean recordUnconfirmedCommits(Topology topology) {
+        Topology found =
+                unconfirmed.check(
+                        topology, decider.evidence().lastAnswers().get(topology.primary()));
+        if (found.equals(topology)) {
+            return false;
+        }
+        LOG.warnf("commits may be acknowledged without a standby cause=%s", found.unconfirmed());
+        journalStore.write(found);
+        return true;
     }
 
     private void publishRound(Round round) {

@@ -30,7 +30,8 @@ public record Advice(String text, Map<String, String> nodes) {
             ClusterSpec spec, Topology topology, Collection<QuorumRule> rules, Evidence evidence) {
         String primary = topology.primary();
         Optional<CandidateChoice.Outcome.Refused> veto =
-                DryCheck.checkAutomatic(spec, rules, evidence, primary, primary);
+                DryCheck.checkAutomatic(spec, rules, evidence, primary, primary)
+                        .or(() -> AsyncDataLossEstimate.vetoAfterEdit(topology));
         if (veto.isPresent()) {
             return new Advice(
                     "a failover would be refused as "

@@ -86,6 +86,18 @@ public final class AsyncDataLossEstimate {
     }
 
     /**
+     * Returns the veto against any automatic failover after the quorum rule was edited. Nobody has
+     * accepted a loss then, and the primary's last known position is only a lower bound.
+     */
+    public static Optional<CandidateChoice.Outcome.Refused> vetoAfterEdit(Topology topology) {
+        return topology.ruleWasEdited()
+                ? refused(
+                        topology.primary(),
+                        "may have the only copy of commits, because its synchronous_standby_names was changed outside pgbaton")
+                : Optional.empty();
+    }
+
+    /**
      * Returns a vantage that the node still answers, even if only to say that it is starting up. A
      * firewall may be refusing the connections of the majority.
      */

@@ -62,14 +62,15 @@ public record ForcePreflight(
             checks.add(accepted(missing, request));
         }
         Losses losses = new Losses(spec, evidence, last);
+        boolean lossless = missing.isEmpty() && rules.stream().allMatch(QuorumRule::synchronous);
         return new FailoverReport(
                 topology.primary(),
                 to,
                 checks,
                 losses.lines(possiblePrimaries(), missing, rules, to),
                 missing,
-                missing.isEmpty() ? Long.valueOf(0) : losses.bytesSeenPastCandidate(to),
-                missing.isEmpty() ? 0L : null);
+                lossless ? Long.valueOf(0) : losses.bytesSeenPastCandidate(to),
+                lossless ? 0L : null);
     }
 
     /**

@@ -159,7 +159,8 @@ public sealed interface NextStep {
         List<QuorumRule> rules = Quorum.rules(topology, seen.epochs());
         // A candidate that may have acknowledged commits alone (n = 0) may have the only copy of
         // them.
-        return rules.stream()
+        return !topology.ruleWasEdited()
+                && rules.stream()
                         .allMatch(rule ->
                                 rule.synchronous() || rule.epoch().compareTo(topology.epoch()) <= 0)
                 && DryCheck.checkAutomatic(

@@ -218,6 +218,9 @@ public record Preflight(
     }
 
     private SwitchoverReport.Check rule() {
+        if (topology.ruleWasEdited()) {
+            return failed("rule", "was changed outside pgbaton, and is not confirmed again yet");
+        }
         return topology.pending() == null
                 ? passed("rule", topology.rule().standbyNames().value())
                 : failed("rule", "is being changed to " + topology.pending().standbyNames());

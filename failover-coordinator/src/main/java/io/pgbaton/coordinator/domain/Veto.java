@@ -23,8 +23,7 @@ public enum Veto {
     MONITOR_BLIND(
             "the monitor role lacks the privilege to see whether the voters still stream from the primary",
             "pgbaton failover --force --reason TEXT"),
-    MAY_LOSE_COMMITS(
-            "replication was asynchronous (n = 0), and a failover could lose too many commits"),
+    MAY_LOSE_COMMITS("commits did not wait for a standby, and a failover could lose them"),
     NO_CANDIDATE("no standby is eligible for promotion"),
     BEST_NOT_PROMOTABLE("the standby with the most WAL cannot be promoted"),
     CANDIDATE_LOST("the chosen candidate cannot be reached"),

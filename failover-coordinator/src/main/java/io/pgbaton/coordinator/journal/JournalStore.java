@@ -205,8 +205,21 @@ public final class JournalStore {
             Topology topology, Journal journal, EpochRecord.Outcome outcome, @Nullable Hold hold) {
         List<Change<?>> changes = new ArrayList<>();
         changes.add(change(Key.topology(cluster), topology));
-        changes.add(journalChange(journal));
-        changes.add(records.change(journal, outcome));
+        boolean leavesCommits =
+                outcome == EpochRecord.Outcome.SEALED
+                        && topology().filter(Topology::ruleWasEdited).isPresent();
+        Journal ended =
+                leavesCommits
+                        ? journal.withStep(
+                                new Journal.Step(
+                                        Journal.UNCONFIRMED,
+                                        topology.since(),
+                                        0,
+                                        journal.oldPrimary()
+                                                + " may have commits that no other node has"))
+                        : journal;
+        changes.add(journalChange(ended));
+        changes.add(records.change(ended, outcome));
         changes.addAll(
                 changesToUnlist(
                         topology.primary(), epoch -> epoch.compareTo(topology.epoch()) < 0));

@@ -10,7 +10,6 @@ import io.pgbaton.coordinator.alerts.DegradedAlert;
 import io.pgbaton.coordinator.domain.Absences;
 import io.pgbaton.coordinator.domain.RulePlan;
 import io.pgbaton.coordinator.domain.Timers;
-import io.pgbaton.coordinator.domain.evidence.AgedObservation;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -34,12 +33,6 @@ final class QuorumRuleMaintenance {
 
     /** The delay before retrying a rule change that was not confirmed. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
-
-    /**
-     * How long {@code synchronous_standby_names} must differ from the quorum rule before it is
-     * corrected. Observations from before a change have expired by then.
-     */
-    private static final Duration CORRECTION_DELAY = AgedObservation.MAX_AGE.plusMillis(500);
 
     private final RecoveryContext context;
     private final Absences absences = new Absences();
@@ -65,7 +58,7 @@ final class QuorumRuleMaintenance {
         if (primary == null || primary.inRecovery()) {
             return;
         }
-        degraded.check(topology.rule());
+        degraded.check(topology);
         if (primary.senders().stream().anyMatch(s -> s.state().equals(NodeState.HIDDEN))) {
             // The monitor role may not read the walsenders' state, so no voter is known to be
             // gone.
@@ -82,9 +75,9 @@ final class QuorumRuleMaintenance {
                 absences.absentLongerThan(context.spec().durability().shrinkAfter(), now);
         Optional<QuorumRule> next =
                 RulePlan.next(context.spec(), topology, streaming, gone, delayed(evidence))
-                        .or(() -> ruleToReapply(topology, primary));
+                        .or(() -> ruleToReapply(topology, primary, streaming));
         if (next.isPresent()) {
-            boolean done = change(journalStore, topology, next.get());
+            boolean done = change(journalStore, topology, next.get(), primary);
             timers.track(this, null);
             timers.postpone(this, done ? Duration.ZERO : RETRY_INTERVAL);
         }
@@ -92,11 +85,19 @@ final class QuorumRuleMaintenance {
 
     /**
      * Returns the current quorum rule, to be applied again, if the primary's {@code
-     * synchronous_standby_names} has differed from it for a while.
+     * synchronous_standby_names} has differed from it for a while, or if the voters can now confirm
+     * the commits that bypassed it.
      */
-    private Optional<QuorumRule> ruleToReapply(Topology topology, NodeState primary) {
+    private Optional<QuorumRule> ruleToReapply(
+            Topology topology, NodeState primary, Set<String> streaming) {
+        boolean confirmable =
+                topology.unconfirmed() != null
+                        && topology.unconfirmed() != UnconfirmedCommits.remaining(topology, primary)
+                        && topology.rule().acknowledgedBy(streaming);
         boolean named = topology.rule().standbyNames().matches(primary.synchronousStandbyNames());
-        return timers.track(this, named ? null : true).compareTo(CORRECTION_DELAY) > 0
+        return timers.track(this, named ? null : true).compareTo(UnconfirmedCommits.OUTDATED_FOR)
+                                > 0
+                        || confirmable
                 ? Optional.of(topology.rule())
                 : Optional.empty();
     }
@@ -128,7 +129,8 @@ final class QuorumRuleMaintenance {
         return delayed;
     }
 
-    private boolean change(JournalStore journalStore, Topology topology, QuorumRule next) {
+    private boolean change(
+            JournalStore journalStore, Topology topology, QuorumRule next, NodeState primary) {
         String why = RulePlan.describeChange(topology.rule(), next);
         try {
             Promise promise = new Promise(topology.epoch(), journalStore.token());
@@ -137,7 +139,16 @@ final class QuorumRuleMaintenance {
                             .changeTo(topology, next, why);
             LOG.infof("quorum rule %s rule=%s", done ? "applied" : "not confirmed", next);
             if (done) {
-                journalStore.topology().ifPresent(context::publishTopology);
+                Topology changed = journalStore.topology().orElseThrow();
+                Topology confirmed =
+                        changed.withUnconfirmed(
+                                next.synchronous()
+                                        ? UnconfirmedCommits.remaining(topology, primary)
+                                        : null);
+                if (!confirmed.equals(changed)) {
+                    journalStore.write(confirmed);
+                }
+                context.publishTopology(confirmed);
             }
             return done;
         } catch (NodeException | HigherPromiseException e) {

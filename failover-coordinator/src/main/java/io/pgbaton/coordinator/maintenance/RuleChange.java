@@ -13,6 +13,8 @@ import io.pgbaton.coordinator.recovery.NodeAccess;
 import io.pgbaton.coordinator.recovery.Poll;
 import io.pgbaton.coordinator.recovery.WaitProof;
 import io.pgbaton.operations.readiness.FailoverSlots;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -112,7 +114,9 @@ public final class RuleChange {
             throws NodeException {
         Arming arming = new Arming(access);
         arming.recreateEpochSlots(primary, next);
-        if (next.synchronous() && !ensureCommitsWait(primary, topology)) {
+        if (next.synchronous() && !commitsWait(primary, topology)) {
+            // The test has left a value with which no commit completes.
+            arming.applyQuorumRule(primary, weakestRule(topology));
             return false;
         }
         // Written first, so that a postmaster that has loaded the new rule has loaded this too.
@@ -134,15 +138,15 @@ public final class RuleChange {
      * Returns whether commits will wait for standbys once {@code synchronous_standby_names} is set.
      * This must be tested if the setting may have been empty [T1].
      */
-    private boolean ensureCommitsWait(ControlSession primary, Topology topology)
-            throws NodeException {
+    private boolean commitsWait(ControlSession primary, Topology topology) throws NodeException {
         boolean mayBeEmpty =
-                topology.rules().stream().anyMatch(rule -> !rule.synchronous())
+                !weakestRule(topology).synchronous()
+                        || topology.ruleWasEdited()
                         || WaitProof.needed(primary);
-        if (!mayBeEmpty || new WaitProof(access).blockCommitsAndVerifyWait(primary)) {
-            return true;
-        }
-        WaitProof.resetStandbyNames(primary);
-        return false;
+        return !mayBeEmpty || new WaitProof(access).blockCommitsAndVerifyWait(primary);
+    }
+
+    private static QuorumRule weakestRule(Topology topology) {
+        return Collections.min(topology.appliedRules(), Comparator.comparingInt(QuorumRule::n));
     }
 }

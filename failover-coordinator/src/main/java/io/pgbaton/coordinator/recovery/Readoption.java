@@ -269,7 +269,8 @@ public final class Readoption {
         String why = journal.abortReason().orElse(journal.reason());
         Topology topology =
                 Sealing.topology(context, rule, timeline, "re-adopted: " + why)
-                        .withPending(carryOverPendingRule(before, journal));
+                        .withPending(carryOverPendingRule(before, journal))
+                        .withUnconfirmed(before.unconfirmed());
         journalStore.seal(
                 topology,
                 times.addTo(journal).withPhase(RecoveryPhase.DONE),

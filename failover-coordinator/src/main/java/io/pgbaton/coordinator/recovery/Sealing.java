@@ -97,8 +97,8 @@ public final class Sealing {
                 topology.primary(),
                 topology.timeline(),
                 List.copyOf(topology.rule().voters()),
-                topology.rule().n(),
-                topology.rule().n() < spec.durability().synchronousStandbys()
+                topology.effectiveRule().n(),
+                topology.effectiveRule().n() < spec.durability().synchronousStandbys()
                         || topology.rule().voters().size() < spec.nodes().size() - 1,
                 topology.since(),
                 topology.why());

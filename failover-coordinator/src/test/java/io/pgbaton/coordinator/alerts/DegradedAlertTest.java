@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.QuorumRule;
+import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
+import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,19 @@ class DegradedAlertTest {
     }
 
     @Test
+    void shouldNameTheWayToContinueWithoutStandbysAfterAnEdit() {
+        // When
+        alert.check(rule(2).withUnconfirmed(Topology.Unconfirmed.RULE_EDITED));
+
+        // Then
+        awaitEvents(1);
+        assertThat(fixture.reported.getLast())
+                .isInstanceOfSatisfying(
+                        AlertOpened.class,
+                        opened -> assertThat(opened.text()).contains("whenShort: degrade"));
+    }
+
+    @Test
     void shouldResolveOnceTheRuleIsNoLongerDegraded() {
         // Given
         alert.check(rule(0));
@@ -99,7 +114,9 @@ class DegradedAlertTest {
         await().untilAsserted(() -> assertThat(fixture.reported).hasSize(events));
     }
 
-    private static QuorumRule rule(int n) {
-        return new QuorumRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2", "pg3")), n);
+    private static Topology rule(int n) {
+        QuorumRule rule =
+                new QuorumRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2", "pg3")), n);
+        return new Topology(Epoch.FIRST, "pg1", rule, null, 1, Instant.EPOCH, "adopted");
     }
 }

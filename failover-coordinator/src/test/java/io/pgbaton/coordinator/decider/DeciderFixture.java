@@ -254,6 +254,7 @@ public final class DeciderFixture {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -279,6 +280,7 @@ public final class DeciderFixture {
                 3600.0,
                 true,
                 null,
+                null,
                 null);
     }
 
@@ -303,6 +305,7 @@ public final class DeciderFixture {
                 receiver,
                 senders,
                 Map.of(),
+                null,
                 null,
                 null,
                 null,

@@ -420,7 +420,7 @@ class StreamingEngineTest {
             List<NodeState.Sender> senders) {
         return new NodeState(
                 standby, 1, null, null, null, false, false, names, null, "7", 170011, List.of(),
-                receiver, senders, Map.of(), null, null, null, null);
+                receiver, senders, Map.of(), null, null, null, null, null);
     }
 
     /** Returns whether the statement was sent in a control session, which may change the node. */

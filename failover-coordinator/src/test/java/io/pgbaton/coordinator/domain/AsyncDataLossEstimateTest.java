@@ -174,6 +174,6 @@ class AsyncDataLossEstimateTest {
             @org.jspecify.annotations.Nullable String received) {
         return new NodeState(
                 standby, 1, written, received, received, false, false, "", null, "7000", 170011,
-                List.of(), null, List.of(), Map.of(), null, null, null, null);
+                List.of(), null, List.of(), Map.of(), null, null, null, null, null);
     }
 }

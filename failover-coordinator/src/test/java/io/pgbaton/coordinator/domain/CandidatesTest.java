@@ -69,6 +69,6 @@ class CandidatesTest {
     private static NodeState at(int timeline, @Nullable String end) {
         return new NodeState(
                 true, timeline, null, end, end, false, false, "", null, "7000", 170011, List.of(),
-                null, List.of(), Map.of(), null, null, null, null);
+                null, List.of(), Map.of(), null, null, null, null, null);
     }
 }

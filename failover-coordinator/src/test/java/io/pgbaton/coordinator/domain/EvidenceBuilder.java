@@ -292,6 +292,7 @@ public final class EvidenceBuilder {
                 lagSeconds,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -307,6 +308,6 @@ public final class EvidenceBuilder {
             boolean standby, boolean readOnly, NodeState.@Nullable Receiver receiver) {
         return new NodeState(
                 standby, 1, null, null, null, false, readOnly, "", null, "7000", 170011, List.of(),
-                receiver, List.of(), Map.of(), null, null, null, null);
+                receiver, List.of(), Map.of(), null, null, null, null, null);
     }
 }

@@ -120,6 +120,6 @@ class ExposureBoundsTest {
             @Nullable String replayed) {
         return new NodeState(
                 standby, 1, written, received, replayed, false, false, "", null, "7000", 170011,
-                List.of(), null, List.of(), Map.of(), null, null, null, null);
+                List.of(), null, List.of(), Map.of(), null, null, null, null, null);
     }
 }

@@ -100,7 +100,7 @@ class LossesTest {
         return new LastAnswer(
                 new NodeState(
                         true, 1, written, received, replayed, false, false, "", null, "7000",
-                        170011, List.of(), null, List.of(), Map.of(), null, null, null, null),
+                        170011, List.of(), null, List.of(), Map.of(), null, null, null, null, null),
                 Duration.ZERO);
     }
 }

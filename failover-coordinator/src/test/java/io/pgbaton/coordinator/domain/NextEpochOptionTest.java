@@ -269,6 +269,6 @@ class NextEpochOptionTest {
     private static NodeState onTheNewTimeline(boolean standby) {
         return new NodeState(
                 standby, 2, null, null, null, false, false, "", null, "7000", 170011, List.of(),
-                null, List.of(), Map.of(), null, null, null, null);
+                null, List.of(), Map.of(), null, null, null, null, null);
     }
 }

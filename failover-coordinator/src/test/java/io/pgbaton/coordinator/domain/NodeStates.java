@@ -37,7 +37,7 @@ public final class NodeStates {
     static NodeState promised(@Nullable String promise) {
         return new NodeState(
                 true, 1, null, "0/5", "0/5", false, false, "", promise, "7000", 170011, List.of(),
-                null, List.of(), Map.of(), null, null, null, null);
+                null, List.of(), Map.of(), null, null, null, null, null);
     }
 
     private static NodeState state(
@@ -62,6 +62,7 @@ public final class NodeStates {
                 receiver,
                 senders,
                 Map.of(),
+                null,
                 null,
                 null,
                 null,

@@ -256,6 +256,7 @@ class PreflightBoundsTest {
                         null,
                         null,
                         null,
+                        null,
                         null),
                 "a");
     }
@@ -279,6 +280,7 @@ class PreflightBoundsTest {
                         new NodeState.Receiver(status, "10.0.0.1", 5432, "pgbaton_3_" + node, 10L),
                         List.of(),
                         Map.of(),
+                        null,
                         null,
                         null,
                         null,

@@ -363,6 +363,7 @@ class PreflightTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -385,6 +386,7 @@ class PreflightTest {
                 List.of(),
                 Map.of(),
                 0.1,
+                null,
                 null,
                 null,
                 null);

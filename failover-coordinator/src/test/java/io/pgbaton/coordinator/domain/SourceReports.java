@@ -107,7 +107,7 @@ public record SourceReports(List<Vantage> vantages, List<Voter> voters, Other ot
         private static NodeState writable(int timeline) {
             return new NodeState(
                     false, timeline, "0/1", null, null, false, false, "", null, "7000", 170011,
-                    List.of(), null, List.of(), Map.of(), null, null, null, null);
+                    List.of(), null, List.of(), Map.of(), null, null, null, null, null);
         }
     }
 

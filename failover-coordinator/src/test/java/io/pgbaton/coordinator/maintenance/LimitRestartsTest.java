@@ -99,6 +99,7 @@ class LimitRestartsTest {
                         null,
                         false,
                         paused,
+                        null,
                         null);
         NodeObserved observed =
                 new NodeObserved(

@@ -220,6 +220,7 @@ class QuorumRuleMaintenanceTest {
                         null,
                         null,
                         null,
+                        null,
                         null);
         return DeciderFixture.seen("pg1", state);
     }

@@ -358,6 +358,6 @@ class RejoinRestartsTest {
             NodeState.@Nullable Receiver receiver) {
         return new NodeState(
                 standby, 1, null, null, null, false, readOnly, names, null, "7000", 170011,
-                List.of(), receiver, List.of(), Map.of(), null, null, null, null);
+                List.of(), receiver, List.of(), Map.of(), null, null, null, null, null);
     }
 }

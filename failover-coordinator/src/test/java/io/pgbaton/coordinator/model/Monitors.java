@@ -80,6 +80,7 @@ final class Monitors {
                 null,
                 false,
                 now.limitTooLow(),
+                null,
                 null);
     }
 

@@ -117,6 +117,7 @@ final class PatroniKeys {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

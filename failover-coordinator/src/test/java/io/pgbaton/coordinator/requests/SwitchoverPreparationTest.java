@@ -39,6 +39,7 @@ class SwitchoverPreparationTest {
     private final WritelessPrimary pg1 = new WritelessPrimary("onDiskFull: alert");
     private final DeciderFixture fixture = pg1.fixture.healthy();
     private final List<List<@Nullable String>> subscriptions = new ArrayList<>();
+    private String libraries = "";
     private final List<List<@Nullable String>> standbys =
             new ArrayList<>(List.of(row("pg2", "10.0.0.2"), row("pg3", "10.0.0.3")));
     private final List<String> checkpoints = new CopyOnWriteArrayList<>();
@@ -77,6 +78,22 @@ class SwitchoverPreparationTest {
                 .contains("alter subscription feed set (synchronous_commit = on)", "--force")
                 .doesNotContain("idle");
         assertThat(checkpoints).isEmpty();
+    }
+
+    @Test
+    void shouldAcceptASubscriptionIfThePrimaryHasTheCommitGuard() {
+        // Given
+        subscriptions.add(row("feed", "orders", "t"));
+        libraries = "pgaudit, pgbaton_commit_guard";
+        ask(true, null);
+
+        // When
+        serve();
+
+        // Then
+        assertThat(report().checks())
+                .isNotEmpty()
+                .noneMatch(check -> check.name().equals("subscriptions"));
     }
 
     @Test
@@ -244,6 +261,9 @@ class SwitchoverPreparationTest {
         public Rows query(String sql, Duration timeout) throws NodeException {
             if (sql.contains("pg_subscription")) {
                 return new Rows(List.of("name", "database", "enabled"), subscriptions);
+            }
+            if (sql.equals("show shared_preload_libraries")) {
+                return new Rows(List.of("shared_preload_libraries"), List.of(row(libraries)));
             }
             if (sql.contains("replay_lsn is not null")) {
                 return new Rows(List.of("name", "address"), standbys);

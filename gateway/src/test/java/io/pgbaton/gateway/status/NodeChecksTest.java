@@ -97,6 +97,6 @@ class NodeChecksTest {
     private static NodeState standby(String received, String replayed) {
         return new NodeState(
                 true, 1, null, received, replayed, false, false, "", null, "1", 170005, List.of(),
-                null, List.of(), Map.of(), null, false, null, null);
+                null, List.of(), Map.of(), null, false, null, null, null);
     }
 }

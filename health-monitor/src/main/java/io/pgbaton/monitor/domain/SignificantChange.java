@@ -111,6 +111,7 @@ public final class SignificantChange {
                 null,
                 state.delayed(),
                 state.limitTooLow(),
-                state.logicalDecoding());
+                state.logicalDecoding(),
+                state.commitsLocally());
     }
 }

@@ -180,6 +180,7 @@ class SignificantChangeTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -40,6 +40,7 @@ class StandbyProgressTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

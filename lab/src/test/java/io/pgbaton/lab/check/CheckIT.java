@@ -62,7 +62,7 @@ class CheckIT {
 
     @Test
     void shouldReportNoDataLossOnlyWhileThatIsTrue() {
-        try (UnmanagedServers servers = UnmanagedServers.of(14)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(15)) {
             // Given
             UnmanagedServer db1 = servers.primary();
             UnmanagedServer db2 = servers.standby(db1);

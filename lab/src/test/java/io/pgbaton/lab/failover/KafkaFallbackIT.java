@@ -94,7 +94,7 @@ class KafkaFallbackIT {
         NodeState cutOff =
                 new NodeState(
                         true, 1, null, "0/9", "0/9", false, false, "", null, "7", 170011, List.of(),
-                        null, List.of(), Map.of(), null, null, null, null);
+                        null, List.of(), Map.of(), null, null, null, null, null);
         Instant at = Instant.now().plusSeconds(1);
         for (String vantage : VANTAGES) {
             for (String node : lab.plan().nodeNames()) {

@@ -257,6 +257,7 @@ class MeasurementTest {
                         null,
                         null,
                         null,
+                        null,
                         null);
         NodeObserved seen =
                 new NodeObserved(

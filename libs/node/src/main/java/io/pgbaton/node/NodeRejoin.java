@@ -150,10 +150,7 @@ final class NodeRejoin {
                     "is discarding the WAL that no other node has: "
                             + (lost == null ? "amount unknown" : lost));
         }
-        Optional<Path> kept =
-                left == null
-                        ? Optional.empty()
-                        : site.saveDivergedCopy(left, lost, options.discard());
+        Optional<Path> kept = saveAcknowledgedCommits(plan);
         Rejoin.How how;
         switch (old.rewindOrReclone(
                 follow,
@@ -188,6 +185,22 @@ final class NodeRejoin {
                         kept.map(Path::toString).orElse(null)));
         report.accept(how.label() + "; starts as a standby of " + primary);
         return true;
+    }
+
+    /**
+     * Saves a copy of the data if the other site, or a forced failover after an edited quorum rule,
+     * has left commits behind.
+     */
+    private Optional<Path> saveAcknowledgedCommits(PreparationPlan plan) {
+        SiteRecord.BranchPoint left = plan.left();
+        boolean hasWal =
+                new WalDirectory(directory.paths().work().resolve("pg_wal")).timeline().isPresent();
+        boolean hasCommits = lost == null ? left == null || left.forced() : lost.transactions() > 0;
+        DivergedCopy copy = new DivergedCopy(node, directory, tools, report);
+        return (left == null
+                        ? plan.known().replacedWithUnconfirmedCommits(node, directory.promise())
+                        : Optional.of(left.epoch()))
+                .flatMap(epoch -> copy.save(epoch, hasWal && hasCommits && !options.discard()));
     }
 
     /**

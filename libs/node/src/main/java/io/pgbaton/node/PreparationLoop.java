@@ -55,8 +55,7 @@ final class PreparationLoop {
         this.directory = directory;
         this.options = options;
         this.report = report;
-        SitePreparationSteps site =
-                new SitePreparationSteps(options.node(), directory, options.newBinaries(), report);
+        SitePreparationSteps site = new SitePreparationSteps(directory, options.newBinaries());
         this.planner = new PreparationPlanner(context, store, directory, options, site);
         this.rejoin = new NodeRejoin(context, store, directory, options, planner, site, report);
     }

@@ -7,10 +7,7 @@ import io.pgbaton.cluster.domain.site.SiteRecord;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.operations.rejoin.Preparation;
 import io.pgbaton.operations.rejoin.SitePreparation;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Performs the additional steps of {@code node prepare} in a cluster with two sites: queries the
- * other nodes, and saves data that the other site lacks.
+ * other nodes, and counts the WAL that the other site lacks.
  */
 final class SitePreparationSteps {
     /**
@@ -36,10 +32,8 @@ final class SitePreparationSteps {
                     + Promise.SETTING
                     + "', true), '')";
 
-    private final String node;
     private final DataDirectory directory;
     private final PostgresTools tools;
-    private final Consumer<String> report;
 
     private final Map<List<ClusterSpec.Node>, Map<String, SitePreparation.NodeReport>> answers =
             new HashMap<>();
@@ -47,12 +41,9 @@ final class SitePreparationSteps {
     /** The state of the data directory when first read, cached because a rewind changes it. */
     private SitePreparation.@Nullable Data data;
 
-    SitePreparationSteps(
-            String node, DataDirectory directory, PostgresTools tools, Consumer<String> report) {
-        this.node = node;
+    SitePreparationSteps(DataDirectory directory, PostgresTools tools) {
         this.directory = directory;
         this.tools = tools;
-        this.report = report;
     }
 
     /** Adjusts the action for the node, based on its own data and on the other nodes' responses. */
@@ -127,43 +118,5 @@ final class SitePreparationSteps {
                         fork.timeline(),
                         fork.lsn())
                 : Optional.empty();
-    }
-
-    /**
-     * Saves a copy of the moved-aside data directory if it may contain acknowledged commits that no
-     * other node has. A copy from an earlier run is kept.
-     *
-     * @param lost the WAL that only this node has; null if unknown
-     * @param discard whether the operator has chosen to skip the copy
-     * @return the path of the copy; empty if none was needed
-     * @throws PreparationException if the copy cannot be created
-     */
-    Optional<Path> saveDivergedCopy(
-            SiteRecord.BranchPoint left, Rejoin.@Nullable Lost lost, boolean discard) {
-        Path kept = directory.paths().divergedCopy(left.epoch());
-        if (Files.exists(kept)) {
-            return Optional.of(kept);
-        }
-        if (discard
-                || data().timeline() == 0
-                || (lost == null ? !left.forced() : lost.transactions() == 0)) {
-            return Optional.empty();
-        }
-        report.accept(
-                "has commits that the other site may lack; saving a copy of its data directory in "
-                        + kept);
-        Path copy = directory.replacement().clearStagingDirectory();
-        try {
-            if (tools.copy(directory.paths().work(), copy)) {
-                Files.move(copy, kept, StandardCopyOption.ATOMIC_MOVE);
-                return Optional.of(kept);
-            }
-        } catch (IOException e) {
-            report.accept("cannot rename " + copy + ": " + e.getMessage());
-        }
-        DataFiles.deleteRecursively(copy);
-        throw new PreparationException(
-                "%s may have commits that no other node has, and saving a copy in %s failed; free up disk space, or save %s elsewhere and run again with --discard"
-                        .formatted(node, kept, directory.paths().work()));
     }
 }

@@ -37,10 +37,7 @@ record WorkingPaths(DataRelocation relocation) {
         return relocation.of("made");
     }
 
-    /**
-     * Returns the path for a copy of the data that the node had before it followed this epoch of
-     * the other site.
-     */
+    /** Returns the path for a copy of the data that the node had before it followed this epoch. */
     Path divergedCopy(Epoch epoch) {
         return relocation.of("kept-" + epoch);
     }

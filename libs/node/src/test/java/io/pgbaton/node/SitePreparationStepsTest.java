@@ -34,10 +34,7 @@ class SitePreparationStepsTest {
         Files.createFile(wal.resolve("000000010000000000000001"));
         SitePreparationSteps siteSteps =
                 new SitePreparationSteps(
-                        "pg1",
-                        new DataDirectory(directory.resolve("data")),
-                        new PostgresTools(directory),
-                        text -> {});
+                        new DataDirectory(directory.resolve("data")), new PostgresTools(directory));
         MemoryStore store =
                 new MemoryStore()
                         .put(

@@ -75,7 +75,7 @@ public record SiteChecks(
                                         judgement.verdict().label(),
                                         judgement.reason())));
         checks.add(checkHold());
-        if (topology.pending() != null) {
+        if (topology.pending() != null || topology.ruleWasEdited()) {
             checks.add(new Check("rule", false, "is being changed; try again"));
         }
         if (!request.nodes().equals(declaredNodes(snapshot.spec()))) {

@@ -90,6 +90,7 @@ class ReplayRatesTest {
                         null,
                         null,
                         null,
+                        null,
                         null),
                 nanos());
     }

@@ -198,6 +198,7 @@ class RestartPlanSyncTest {
                         null,
                         null,
                         null,
+                        null,
                         null),
                 "a");
     }

@@ -351,7 +351,7 @@ class JudgeTest {
     private static NodeState writes(int timeline) {
         return new NodeState(
                 false, timeline, "0/1", null, null, false, false, "", null, "7000", 170011,
-                List.of(), null, List.of(), Map.of(), null, null, null, null);
+                List.of(), null, List.of(), Map.of(), null, null, null, null, null);
     }
 
     private static List<String> words(@Nullable String text) {

@@ -31,8 +31,9 @@ final class NodeStateReader {
             List<String> pendingRestart,
             @Nullable String promised,
             NodeState.@Nullable LogicalDecoding logicalDecoding,
+            @Nullable Boolean commitsLocally,
             Readable readable) {
-        static final Slow UNKNOWN = new Slow("", List.of(), null, null, Readable.NOTHING);
+        static final Slow UNKNOWN = new Slow("", List.of(), null, null, null, Readable.NOTHING);
     }
 
     /** Returns the slowly changing values from the result of a full probe. */
@@ -44,6 +45,9 @@ final class NodeStateReader {
                 List.copyOf(pending),
                 optional(rows, "promised"),
                 logicalDecoding(json(rows, "decoding")),
+                optional(rows, "commits_locally") == null
+                        ? null
+                        : rows.isTrue(0, "commits_locally"),
                 new Readable(rows.isTrue(0, "can_promised"), rows.isTrue(0, "can_heartbeats")));
     }
 
@@ -75,7 +79,8 @@ final class NodeStateReader {
                 recovering ? lag(heartbeats, now) : null,
                 rows.isTrue(0, "delayed"),
                 rows.isTrue(0, "limit_too_low"),
-                slow.logicalDecoding());
+                slow.logicalDecoding(),
+                slow.commitsLocally());
     }
 
     /** Returns when the session last loaded the configuration files, as text. */

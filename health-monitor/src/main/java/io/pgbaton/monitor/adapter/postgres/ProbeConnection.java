@@ -77,6 +77,7 @@ final class ProbeConnection {
                             slow.pendingRestart(),
                             null,
                             null,
+                            null,
                             Readable.NOTHING);
             nextFull = Math.min(nextFull, lastFull + FULL_PROBE_NANOS);
             onProgress.run();

@@ -73,11 +73,22 @@ final class ProbeQuery {
             as can_heartbeats\
             """;
 
-    private static final String PROMISED =
+    /**
+     * The values that need the configuration files. This session's own {@code synchronous_commit}
+     * may come from its role or database, and would miss a later {@code ALTER ROLE ALL}.
+     */
+    private static final String FILES =
             """
             ,
             (select setting from pg_file_settings where name = 'pgbaton.promised' \
-            order by seqno desc limit 1) as promised\
+            order by seqno desc limit 1) as promised,
+            coalesce((select split_part(c, '=', 2) from pg_db_role_setting, unnest(setconfig) c \
+            where setrole = 0 and setdatabase = 0 and c like 'synchronous_commit=%'), \
+            (select case when source in ('global', 'database', 'user', 'database user') then \
+            (select setting from pg_file_settings where lower(name) = 'synchronous_commit' \
+            order by seqno desc limit 1) else setting end \
+            from pg_settings where name = 'synchronous_commit'), 'on') \
+            ~* '^(off|false|no|0|local)$' as commits_locally\
             """;
 
     private static final String HEARTBEATS =
@@ -103,7 +114,7 @@ final class ProbeQuery {
         if (full) {
             sql.append(FULL);
             if (readable.promised()) {
-                sql.append(PROMISED);
+                sql.append(FILES);
             }
         }
         if (readable.heartbeats()) {

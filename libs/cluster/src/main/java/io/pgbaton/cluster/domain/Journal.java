@@ -73,6 +73,12 @@ public record Journal(
     /** The name of the step from which on the standby site promotes one of its nodes. */
     public static final String TAKING = "taking";
 
+    /**
+     * The name of the step that marks an epoch whose old primary may have acknowledged commits
+     * under an edited quorum rule.
+     */
+    public static final String UNCONFIRMED = "unconfirmed";
+
     /** The reason for changing the primary: a failover or a planned switchover. */
     public enum Kind {
         FAILOVER,
@@ -221,6 +227,11 @@ public record Journal(
      */
     public boolean forced() {
         return has(FORCED_STEP);
+    }
+
+    /** Returns whether the old primary may have the only copy of commits under an edited rule. */
+    public boolean leftCommitsBehind() {
+        return has(UNCONFIRMED);
     }
 
     /**

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeline the primary's timeline
  * @param since when the epoch was sealed
  * @param why the reason for this topology
+ * @param unconfirmed why the primary may have acknowledged commits without the voters; null if no
+ *     such cause is known
  */
 public record Topology(
         Epoch epoch,
@@ -26,13 +29,64 @@ public record Topology(
         @Nullable QuorumRule pending,
         int timeline,
         Instant since,
-        String why) {
+        String why,
+        @Nullable Unconfirmed unconfirmed) {
+
+    /** A setting of the primary that has bypassed its quorum rule. */
+    public enum Unconfirmed {
+        /** {@code synchronous_standby_names} had a value that pgbaton did not write. */
+        RULE_EDITED,
+        /**
+         * {@code synchronous_commit} is or was {@code off} or {@code local} for the whole server.
+         */
+        SYNCHRONOUS_COMMIT
+    }
+
+    /** Creates a topology without unconfirmed commits. */
+    public Topology(
+            Epoch epoch,
+            String primary,
+            QuorumRule rule,
+            @Nullable QuorumRule pending,
+            int timeline,
+            Instant since,
+            String why) {
+        this(epoch, primary, rule, pending, timeline, since, why, null);
+    }
 
     /**
-     * Returns the current quorum rule and the pending one, if any. A recovery must satisfy both.
+     * Returns the rules under which commits may have been acknowledged, all of which a recovery
+     * must satisfy. Unconfirmed commits count as a rule with n = 0.
      */
     public List<QuorumRule> rules() {
+        return unconfirmed == null
+                ? appliedRules()
+                : Stream.concat(appliedRules().stream(), Stream.of(effectiveRule())).toList();
+    }
+
+    /** Returns the current quorum rule and the pending one, if any. */
+    public List<QuorumRule> appliedRules() {
         return pending == null ? List.of(rule) : List.of(rule, pending);
+    }
+
+    /** Returns the current quorum rule, with n = 0 while commits are unconfirmed. */
+    public QuorumRule effectiveRule() {
+        return unconfirmed == null
+                ? rule
+                : new QuorumRule(rule.epoch(), rule.primary(), rule.voters(), 0);
+    }
+
+    /** Returns whether commits may lack a standby although the user has not chosen that. */
+    public boolean ruleWasEdited() {
+        return unconfirmed == Unconfirmed.RULE_EDITED;
+    }
+
+    /**
+     * Returns a copy of this topology with the given cause of unconfirmed commits, or with none if
+     * null.
+     */
+    public Topology withUnconfirmed(@Nullable Unconfirmed cause) {
+        return new Topology(epoch, primary, rule, pending, timeline, since, why, cause);
     }
 
     /** Returns the voters of the current and the pending quorum rule. */
@@ -44,11 +98,11 @@ public record Topology(
 
     /** Returns a copy of this topology with the given pending quorum rule, or with none if null. */
     public Topology withPending(@Nullable QuorumRule next) {
-        return new Topology(epoch, primary, rule, next, timeline, since, why);
+        return new Topology(epoch, primary, rule, next, timeline, since, why, unconfirmed);
     }
 
     /** Returns a copy of this topology with a new current quorum rule and no pending one. */
     public Topology withRule(QuorumRule next, String reason) {
-        return new Topology(epoch, primary, next, null, timeline, since, reason);
+        return new Topology(epoch, primary, next, null, timeline, since, reason, unconfirmed);
     }
 }

@@ -173,6 +173,6 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
 
     private boolean alwaysSynchronous() {
         return declared.durability().whenShort() == ClusterSpec.WhenShort.BLOCK
-                && topology.rules().stream().allMatch(QuorumRule::synchronous);
+                && topology.appliedRules().stream().allMatch(QuorumRule::synchronous);
     }
 }

@@ -204,6 +204,7 @@ public final class Samples {
                 lag,
                 null,
                 null,
+                null,
                 null);
     }
 

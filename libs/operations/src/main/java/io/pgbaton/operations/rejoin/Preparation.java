@@ -71,6 +71,21 @@ public sealed interface Preparation {
         }
 
         /**
+         * Returns the epoch that replaced a node as the primary although it may have had the only
+         * copy of commits under an edited rule. Returns empty once the node has promised a later
+         * epoch.
+         */
+        public Optional<Epoch> replacedWithUnconfirmedCommits(String node, Promise promise) {
+            return epochs.stream()
+                    .map(EpochRecord::journal)
+                    .filter(Objects::nonNull)
+                    .filter(ended -> ended.oldPrimary().equals(node) && ended.leftCommitsBehind())
+                    .map(Journal::epoch)
+                    .filter(epoch -> epoch.compareTo(promise.epoch()) >= 0)
+                    .max(Comparator.naturalOrder());
+        }
+
+        /**
          * Returns whether the decider has found that the nodes know of later epochs than etcd. The
          * nodes must then be queried, so each has to start as if it had never been down.
          */

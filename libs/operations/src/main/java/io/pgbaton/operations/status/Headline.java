@@ -185,13 +185,15 @@ public record Headline(Tone tone, String text) {
         StringBuilder text = new StringBuilder(topology.primary() + " is the primary; ");
         int voters = topology.rule().voters().size();
         text.append(
-                topology.rule().synchronous()
+                topology.effectiveRule().synchronous()
                         ? "each commit waits for %d of %d %s."
                                 .formatted(
                                         topology.rule().n(),
                                         voters,
                                         voters == 1 ? "standby" : "standbys")
-                        : "commits do not wait for any standby, and may be lost if it fails.");
+                        : topology.ruleWasEdited()
+                                ? "it may have commits that no standby has."
+                                : "commits do not wait for any standby, and may be lost if it fails.");
         gone.forEach(node -> text.append(" %s is %s.".formatted(node.node(), node.state())));
         SiteReport site = status.site();
         if (site != null) {

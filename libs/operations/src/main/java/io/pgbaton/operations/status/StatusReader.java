@@ -275,7 +275,7 @@ public final class StatusReader {
     private static boolean degraded(@Nullable Topology topology, @Nullable ClusterSpec spec) {
         return topology != null
                 && spec != null
-                && topology.rule().n() < spec.durability().synchronousStandbys();
+                && topology.effectiveRule().n() < spec.durability().synchronousStandbys();
     }
 
     private static Map<String, AppliedPool> applied(Store store, String cluster) {

@@ -20,7 +20,7 @@ class LagTest {
         NodeState standby =
                 new NodeState(
                         true, 1, null, received, replayed, false, false, "", null, "7000", 170011,
-                        List.of(), null, List.of(), Map.of(), null, null, null, null);
+                        List.of(), null, List.of(), Map.of(), null, null, null, null, null);
 
         // When, Then
         assertThat(Lag.backlog(standby)).isEqualTo(bytes);

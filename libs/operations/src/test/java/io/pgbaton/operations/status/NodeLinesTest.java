@@ -106,6 +106,7 @@ class NodeLinesTest {
                 age,
                 null,
                 null,
+                null,
                 null);
     }
 }

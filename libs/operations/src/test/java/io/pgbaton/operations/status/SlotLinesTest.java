@@ -145,7 +145,8 @@ class SlotLinesTest {
                         null,
                         false,
                         false,
-                        decoding));
+                        decoding,
+                        null));
     }
 
     private static QuorumRule rule(int n, String... voters) {

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     no node can be promoted
  * @param checks the pre-flight checks, in the order in which an operator would review them
  * @param nodes the known state of each node
- * @param missing the missing voters that the failover would proceed without; if empty, no
- *     acknowledged commit can be lost
+ * @param missing the missing voters that the failover would proceed without
  * @param seenBytes how many more bytes of WAL than the node {@code to} any other node had when it
  *     last responded; null if unknown
  * @param mostBytes the upper bound of the data loss in bytes; null if unknown
