@@ -30,11 +30,17 @@
       when: pgbaton_haproxy
     - role: pgbaton.cluster.monitoring
   post_tasks:
-    - name: Print the connection string for clients
+    - name: Print the connection strings for clients
+      vars:
+        site_login: "postgresql://{{ 'USER' if pgbaton_take_over else pgbaton_owner }}:PASSWORD@"
+        site_pools: "{{ pgbaton_local_hosts | map('extract', hostvars, 'pgbaton_host_address') | map('regex_replace', '$', ':6432') }}"
+        site_nodes: "{{ groups['pgbaton'] | map('extract', hostvars, 'pgbaton_host_address') | map('regex_replace', '$', ':5432') }}"
       ansible.builtin.debug:
-        msg: >-
-          postgresql://{{ 'USER' if pgbaton_take_over else pgbaton_owner }}:PASSWORD@{{ pgbaton_local_hosts
-          | map('extract', hostvars, 'pgbaton_host_address') | map('regex_replace', '$', ':6432') | join(',') }}/{{ pgbaton_database }}
-          {{ 'with your existing users and passwords' if pgbaton_take_over
-          else 'where PASSWORD is the entry "owner" in ' ~ pgbaton_secrets_file }}
+        msg:
+          - "For applications: {{ site_login }}{{ site_pools | join(',') }}/{{ pgbaton_database }}"
+          - >-
+            For migrations, dumps, advisory locks and LISTEN:
+            {{ site_login }}{{ site_nodes | join(',') }}/{{ pgbaton_database }}?target_session_attrs=read-write&connect_timeout=3
+          - >-
+            {{ 'Use your existing users and passwords.' if pgbaton_take_over else 'PASSWORD is the entry owner in ' ~ pgbaton_secrets_file }}
       when: inventory_hostname == pgbaton_local_hosts | select('in', ansible_play_hosts) | first

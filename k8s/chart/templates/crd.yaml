@@ -224,7 +224,7 @@ spec:
                     poolSize: { type: integer, minimum: 1, maximum: 10000, default: 20, description: The number of server connections for each pair of database and role (default_pool_size). }
                     maxClientConnections: { type: integer, minimum: 20, maximum: 20000, default: 500, description: "The number of client connections (max_client_conn), including a few of pgbaton's own. PgBouncer's memory limit is 256Mi for each 5000; a change of that limit restarts the pools." }
                     maxDatabaseConnections: { type: integer, minimum: 0, maximum: 10000, default: 0, description: The number of server connections for each database (max_db_connections); 0 for no limit. }
-                    resetAfterTransaction: { type: boolean, default: false, description: "Whether a client's SET and SET ROLE are undone after each transaction, in transaction mode. Go's lib/pq then needs binary_parameters=yes." }
+                    resetAfterTransaction: { type: boolean, default: true, description: "Whether a client's settings, role, temporary tables and cursors are discarded after each transaction, in transaction mode. Go's lib/pq then needs binary_parameters=yes. With false, they reach other clients." }
                 services:
                   description: How the Services for clients are exposed.
                   type: object

@@ -792,6 +792,8 @@ data:
     max_client_conn = 500
     default_pool_size = 20
     max_prepared_statements = 200
+    server_reset_query = RESET ALL; RESET SESSION AUTHORIZATION; RESET ROLE; CLOSE ALL; DISCARD TEMP; DISCARD SEQUENCES; UNLISTEN *
+    server_reset_query_always = 1
     ignore_startup_parameters = extra_float_digits
     server_login_retry = 0.1
     server_connect_timeout = 2
@@ -799,8 +801,6 @@ data:
     tcp_keepidle = 30
     tcp_keepintvl = 10
     tcp_keepcnt = 6
-    server_reset_query = DISCARD ALL
-    server_reset_query_always = 0
     max_db_connections = 0
 kind: ConfigMap
 metadata:

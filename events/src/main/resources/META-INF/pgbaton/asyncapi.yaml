@@ -280,6 +280,7 @@ components:
                 user: app
                 address: 10.0.1.21
                 tls: false
+            resetsSessions: true
     io.pgbaton.topology.changed:
       name: io.pgbaton.topology.changed
       title: TopologyChanged

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param queryWaitMillis how long the pool queues a client before disconnecting it (PgBouncer's
  *     {@code query_wait_timeout}); 0 for no limit; null if unknown
  * @param clients the application roles that use the pool; null if unknown
+ * @param resetsSessions whether the pool resets a server connection before another client gets it;
+ *     null if unknown
  */
 public record PoolObserved(
         String cluster,
@@ -35,7 +37,8 @@ public record PoolObserved(
         @Nullable List<String> remarks,
         @Nullable Logins logins,
         @Nullable Long queryWaitMillis,
-        @Nullable List<Client> clients)
+        @Nullable List<Client> clients,
+        @Nullable Boolean resetsSessions)
         implements Event {
 
     /** Returns a copy of this observation with the given remarks. */
@@ -54,7 +57,8 @@ public record PoolObserved(
                 others,
                 logins,
                 queryWaitMillis,
-                clients);
+                clients,
+                resetsSessions);
     }
 
     /** Returns a copy of this observation with the outcome of new connections through the pool. */
@@ -73,7 +77,8 @@ public record PoolObserved(
                 remarks,
                 tried,
                 queryWaitMillis,
-                clients);
+                clients,
+                resetsSessions);
     }
 
     /**

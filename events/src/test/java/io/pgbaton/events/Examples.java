@@ -52,7 +52,8 @@ final class Examples {
                             List.of("bills is disabled"),
                             new PoolObserved.Logins(ProbeOutcome.REJECTED, true, 4000, "a detail"),
                             120_000L,
-                            List.of(new PoolObserved.Client("orders", "app", "10.0.1.21", false)));
+                            List.of(new PoolObserved.Client("orders", "app", "10.0.1.21", false)),
+                            true);
             case TOPOLOGY_CHANGED ->
                     new TopologyChanged(
                             C, 2, "pg2", 2, List.of("pg1", "pg3"), 1, false, T0, "failover");

@@ -117,7 +117,7 @@ public final class PatroniEngine implements Engine {
                         context,
                         journalStore,
                         new MisroutedPoolAlert(decider.cached(), context, nanoTime),
-                        new PatroniReadiness(context, api, nanoTime),
+                        new PatroniReadiness(context, api, decider.pools()::fresh, nanoTime),
                         nanoTime);
         this.recovery = new PatroniRecovery(context, journalStore, patroni, proof);
         this.switchovers =

@@ -11,6 +11,7 @@ import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.events.PoolObserved;
 import io.pgbaton.operations.patroni.PatroniFitness;
 import io.pgbaton.operations.patroni.PatroniState;
 import io.pgbaton.operations.readiness.AllowedDifferences;
@@ -19,6 +20,7 @@ import io.pgbaton.operations.readiness.Headroom;
 import io.pgbaton.operations.readiness.HeadroomReader;
 import io.pgbaton.operations.readiness.ManagedBy;
 import io.pgbaton.operations.readiness.NodeProfile;
+import io.pgbaton.operations.readiness.PoolResets;
 import io.pgbaton.operations.readiness.ProfileReader;
 import io.pgbaton.operations.readiness.Readiness;
 import io.pgbaton.operations.readiness.ReadinessFinding;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -57,6 +60,7 @@ final class PatroniReadiness {
 
     private final RecoveryContext context;
     private final PatroniApi api;
+    private final Supplier<List<PoolObserved>> pools;
     private final Timers timers;
     private final Alert alert;
     private final RecentUsage usage;
@@ -65,7 +69,12 @@ final class PatroniReadiness {
     /**
      * @param nanoTime a monotonic clock
      */
-    PatroniReadiness(RecoveryContext context, PatroniApi api, LongSupplier nanoTime) {
+    PatroniReadiness(
+            RecoveryContext context,
+            PatroniApi api,
+            Supplier<List<PoolObserved>> pools,
+            LongSupplier nanoTime) {
+        this.pools = pools;
         this.context = context;
         this.api = api;
         this.usage = new RecentUsage(context.dialer(), context.spec(), nanoTime);
@@ -88,6 +97,7 @@ final class PatroniReadiness {
         List<ReadinessFinding> found =
                 new ArrayList<>(PatroniFitness.of(context.spec(), topology.primary(), patroni));
         found.addAll(servers);
+        found.addAll(PoolResets.findings(context.spec(), pools.get()));
         unread.ifPresent(why -> found.add(ReadinessFinding.unfit(ReadinessFinding.CLUSTER, why)));
         Duration lasts = timers.track(this, found.isEmpty() ? null : true);
         if (found.isEmpty()) {

@@ -14,6 +14,7 @@ import io.pgbaton.operations.readiness.ManagedBy;
 import io.pgbaton.operations.readiness.NodeProfile;
 import io.pgbaton.operations.readiness.PoolClient;
 import io.pgbaton.operations.readiness.PoolClientAccess;
+import io.pgbaton.operations.readiness.PoolResets;
 import io.pgbaton.operations.readiness.Readiness;
 import io.pgbaton.operations.readiness.ReadinessFinding;
 import io.pgbaton.operations.readiness.RecentUsage;
@@ -101,8 +102,8 @@ final class CrossChecks {
     }
 
     /**
-     * Compares the standbys with the primary, and checks the logins of the pools' clients on the
-     * primary.
+     * Compares the standbys with the primary, and checks the pools' reset, and the logins of their
+     * clients on the primary.
      *
      * @param nodes the nodes that have just responded
      * @param fromScratch whether an operation waits for the result, so that nothing cached may be
@@ -118,7 +119,8 @@ final class CrossChecks {
         }
         return new StandbyComparison(ManagedBy.PGBATON, spec, AllowedDifferences.of(spec), usage)
                 .of(nodes)
-                .and(new Readiness(refusedClients(primary, profile)));
+                .and(new Readiness(refusedClients(primary, profile)))
+                .and(new Readiness(PoolResets.findings(spec, pools.get())));
     }
 
     /**

@@ -32,13 +32,18 @@ public final class SqlFence {
                 return false;
             }
             String names = StandbyNames.fenced(access.promise().epoch()).value();
+            Step terminate = () -> control.execute("select pgbaton.terminate_clients()");
             List<Step> steps =
                     List.of(
                             control::raisePromise,
                             () -> control.set("synchronous_standby_names", names),
+                            control::reload,
+                            // PgBouncer 1.26 would keep the next setting for a client (decision
+                            // 0171).
+                            terminate,
                             () -> control.set("default_transaction_read_only", "on"),
                             control::reload,
-                            () -> control.execute("select pgbaton.terminate_clients()"));
+                            terminate);
             for (Step step : steps) {
                 if (!wanted.getAsBoolean()) {
                     return false;

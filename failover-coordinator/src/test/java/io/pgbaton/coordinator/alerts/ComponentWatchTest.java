@@ -87,6 +87,7 @@ class ComponentWatchTest {
                                 null,
                                 null,
                                 null,
+                                null,
                                 null));
         return watch.snapshot(fixture.topology("pg1", epoch), suspected).poolsPaused();
     }

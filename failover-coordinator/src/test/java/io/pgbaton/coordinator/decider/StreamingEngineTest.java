@@ -175,6 +175,12 @@ class StreamingEngineTest {
         // Then
         await().until(() -> isFenced("r3"));
         assertSealed(1, "r1");
+        assertThat(
+                        dialer.seen().stream()
+                                .takeWhile(
+                                        s -> !s.is("r3", "default_transaction_read_only = 'on'")))
+                .as("the statements before a pool's client can see the read-only setting")
+                .anyMatch(s -> s.is("r3", "terminate_clients"));
     }
 
     @Test

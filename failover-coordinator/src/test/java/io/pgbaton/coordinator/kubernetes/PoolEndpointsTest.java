@@ -241,6 +241,7 @@ class PoolEndpointsTest {
                             null,
                             null,
                             null,
+                            null,
                             null));
         }
     }

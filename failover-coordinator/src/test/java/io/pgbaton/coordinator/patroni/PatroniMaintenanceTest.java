@@ -13,6 +13,7 @@ import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -121,7 +122,7 @@ class PatroniMaintenanceTest {
                 context,
                 fixture.journalStore,
                 new MisroutedPoolAlert(() -> fixture.store, context, () -> nanos),
-                new PatroniReadiness(context, new SilentApi(), () -> nanos),
+                new PatroniReadiness(context, new SilentApi(), List::of, () -> nanos),
                 () -> nanos);
     }
 }

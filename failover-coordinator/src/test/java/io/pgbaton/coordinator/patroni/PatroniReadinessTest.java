@@ -7,6 +7,7 @@ import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class PatroniReadinessTest {
     private final DeciderFixture fixture = new DeciderFixture("");
     private long nanos;
     private final PatroniReadiness readiness =
-            new PatroniReadiness(fixture.patroni(), new SilentApi(), () -> nanos);
+            new PatroniReadiness(fixture.patroni(), new SilentApi(), List::of, () -> nanos);
 
     @Test
     void shouldAlertOnlyWhilePatroniIsPaused() {

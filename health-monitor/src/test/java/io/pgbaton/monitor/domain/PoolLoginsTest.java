@@ -115,6 +115,7 @@ class PoolLoginsTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -199,6 +199,7 @@ class SignificantChangeTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 }

@@ -119,6 +119,36 @@ class ReadinessIT {
         }
     }
 
+    @Test
+    void shouldReportAPoolThatDoesNotResetItsConnections() {
+        // When
+        setReset(0);
+
+        // Then
+        try {
+            Await.until(
+                    "the finding",
+                    TIMEOUT,
+                    () ->
+                            VIEW.dryRun(VIEW.standbys().getFirst())
+                                    .contains("server_reset_query_always"));
+            VIEW.awaitAlert("PgBouncer rw passes a client's settings");
+        } finally {
+            setReset(1);
+        }
+        VIEW.awaitNoAlert();
+    }
+
+    private static void setReset(int value) {
+        String pool = CLUSTER.lab().pgbouncer().name();
+        Commands.run(
+                "sed",
+                "-i",
+                "/^server_reset_query_always/s/.$/" + value + "/",
+                CLUSTER.lab().run().of(pool).resolve("pgbouncer.ini").toString());
+        CLUSTER.lab().signal(pool, "HUP");
+    }
+
     private static void reloadAll() {
         CLUSTER.lab().nodes().forEach(node -> node.asSuperuser("SELECT pg_reload_conf()"));
     }

@@ -74,6 +74,7 @@ class ChartUpgradeTest {
         ORDERS.awaitCondition("RestartPending", "True");
         ORDERS.awaitCondition("Healthy", "True");
         assertThat(ORDERS.podUids()).as("the pods after helm upgrade").isEqualTo(pods);
+        ORDERS.awaitPoolSetting("server_reset_query_always|1");
         clients.assertUnharmedSince(began);
         ORDERS.kubectl().run("annotate", "batoncluster", "orders", "pgbaton.io/restart=now");
         ResourceCluster.await(

@@ -49,36 +49,40 @@ abstract class OperatorDriversTest {
         ResourceCluster.deleteNamespaces("shop");
     }
 
-    /** lib/pq binds an unnamed statement after a Sync, so any reset in between would destroy it. */
     @Test
     @Order(1)
-    void shouldServeLibPqWithoutOptionsAsTheOnlyClient() {
+    void shouldResetTheRoleAndTheSettings() {
+        // Given
+        pgbench("--initialize --quiet");
+
+        // When
+        String server =
+                asReader(
+                        "set role pg_read_all_data; set search_path = ''; select pg_backend_pid()");
+
+        // Then
+        assertThat(asReader("select pg_backend_pid(), current_user, current_schema"))
+                .isEqualTo(server + "|reader|public");
+        printReadRate("with the reset");
+    }
+
+    /** lib/pq binds an unnamed statement after a Sync, so any reset in between would destroy it. */
+    @Test
+    @Order(2)
+    void shouldServeLibPqWithoutOptionsAsTheOnlyClientIfTheResetIsOff() {
+        // Given
         String client = "/drivers/run lib-pq-without-options pool | head -n 20";
 
+        // When
+        ORDERS.edit("pgbouncer: { resetAfterTransaction: false }");
+        ORDERS.awaitPoolSetting("server_reset_query_always|0");
+
+        // Then
         assertThat(SHOP.run("exec", "drivers", "--", "sh", "-c", client).lines())
                 .filteredOn(line -> line.matches("(kept|failed) .*"))
                 .hasSize(20)
                 .allMatch(line -> line.startsWith("kept "));
-    }
-
-    @Test
-    @Order(2)
-    void shouldResetTheRoleAndTheSettingsIfAskedTo() {
-        // Given
-        pgbench("--initialize --quiet");
         printReadRate("without the reset");
-
-        // When
-        ORDERS.edit("pgbouncer: { resetAfterTransaction: true }");
-        ORDERS.awaitPoolSetting("server_reset_query_always|1");
-
-        // Then
-        String server =
-                asReader(
-                        "set role pg_read_all_data; set search_path = ''; select pg_backend_pid()");
-        assertThat(asReader("select pg_backend_pid(), current_user, current_schema"))
-                .isEqualTo(server + "|reader|public");
-        printReadRate("with the reset");
     }
 
     @Test
@@ -100,7 +104,7 @@ abstract class OperatorDriversTest {
         SHOP.run("exec", "drivers", "--", "touch", "/tmp/start");
         awaitWritesOfAllDrivers();
         ORDERS.edit("pgbouncer: null");
-        ORDERS.awaitPoolSetting("server_reset_query_always|0");
+        ORDERS.awaitPoolSetting("server_reset_query_always|1");
         awaitWritesOfAllDrivers();
 
         // Then

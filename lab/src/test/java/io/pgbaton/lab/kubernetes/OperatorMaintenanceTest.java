@@ -56,10 +56,6 @@ abstract class OperatorMaintenanceTest {
     @Test
     @Order(2)
     void shouldDumpDirectlyAndKeepADumpsSettingsFromThePoolsOtherClients() {
-        // Given
-        ORDERS.edit("pgbouncer: { resetAfterTransaction: true }");
-        ORDERS.awaitPoolSetting("server_reset_query_always|1");
-
         // When: the first statement of pg_dump, which leaves its server connection in the pool
         ORDERS.sql("select pg_catalog.set_config('search_path', '', false)");
 

@@ -11,6 +11,7 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.NodeIdentity;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
+import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -147,6 +148,42 @@ class PoolConfiguratorIT {
     }
 
     @Test
+    void shouldPassNoSessionStateToTheNextClient() throws Exception {
+        // Given
+        awaitDeferredReload();
+        try (Connection first = lab.pgbouncer().connect(new Properties());
+                Connection second = lab.pgbouncer().connect(new Properties());
+                PreparedStatement leave =
+                        first.prepareStatement(
+                                """
+                                do $$ begin
+                                  create temporary table secrets (id serial); insert into secrets default values;
+                                  execute 'declare leaked cursor with hold for table secrets'; listen news;
+                                  set app.tenant = 7; set role pg_database_owner; set search_path = '';
+                                  set default_transaction_isolation = serializable; set statement_timeout = '1h';
+                                end $$; select pg_backend_pid()::text\
+                                """);
+                PreparedStatement look =
+                        second.prepareStatement(
+                                """
+                                select concat_ws(' ', current_user, current_schema, current_setting('statement_timeout'), nullif(current_setting('app.tenant'), ''),
+                                         to_regclass('secrets'), (select name from pg_cursors where is_holdable), (select pg_listening_channels()))
+                                 where pg_backend_pid()::text = ?\
+                                """)) {
+            // When
+            leave.execute();
+            leave.getMoreResults();
+            ResultSet server = leave.getResultSet();
+            server.next();
+            look.setString(1, server.getString(1));
+
+            // Then
+            await().ignoreException(SQLException.class)
+                    .untilAsserted(() -> assertThat(answer(look)).isEqualTo("app public 0"));
+        }
+    }
+
+    @Test
     void shouldPauseOnSuspicionOnlyUpToTheTimeLimit() {
         // When
         put(
@@ -215,6 +252,48 @@ class PoolConfiguratorIT {
                     assertThat(Files.readString(lab.pgbouncer().fragment()))
                             .doesNotContain("connect_query"));
         }
+    }
+
+    @Test
+    void shouldGiveNoClientAConnectionToAFencedServer() throws Exception {
+        // Given
+        NodeIdentity primary =
+                new NodeIdentity(address("pg1"), 5432, null, "a test", Instant.now());
+        put(Key.identities(CLUSTER), new Identities(null, Map.of("pg1", primary)));
+        Path log = lab.run().log("pg1");
+        try {
+            soon(() -> assertThat(lab.pgbouncer().fragment()).content().contains("connect_query"));
+            LabPools.awaitSettled(lab);
+            assertThat(server()).isEqualTo(address("pg1"));
+            int logged = Files.readString(log).length();
+
+            // When
+            setStandbyNames("= '" + StandbyNames.fenced(new Epoch(epoch + 1)) + "'");
+            console("RECONNECT orders", "paused");
+            CompletableFuture<String> client =
+                    CompletableFuture.supplyAsync(this::server, Thread::startVirtualThread);
+
+            // Then
+            soon(() ->
+                    assertThat(Files.readString(log).substring(logged))
+                            .contains("terminating connection due to administrator command"));
+            assertThat(client.getNow("waiting")).isNotEqualTo(address("pg1"));
+        } finally {
+            setStandbyNames("to default");
+            remove(Key.identities(CLUSTER));
+            soon(() ->
+                    assertThat(lab.pgbouncer().fragment())
+                            .content()
+                            .doesNotContain("connect_query"));
+        }
+    }
+
+    private static void setStandbyNames(String assignment) {
+        lab.node("pg1")
+                .asSuperuser(
+                        "alter system set synchronous_standby_names "
+                                + assignment
+                                + "; select pg_reload_conf();");
     }
 
     private static void delayLogins(int seconds) {

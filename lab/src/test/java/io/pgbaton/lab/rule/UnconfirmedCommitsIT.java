@@ -91,7 +91,8 @@ class UnconfirmedCommitsIT {
         set(primary(), "synchronous_commit = local");
 
         // Then
-        assertThat(awaitStatus("synchronous_commit is off or local for the whole server"))
+        awaitStatus("synchronous_commit is off or local for the whole server");
+        assertThat(LabAdoption.status(lab))
                 .contains("commits do not wait for any standby", "DEGRADED")
                 .doesNotContain("each commit waits");
         assertThat(topology().rule().n()).isOne();

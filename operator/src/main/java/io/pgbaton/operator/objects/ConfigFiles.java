@@ -26,17 +26,6 @@ public final class ConfigFiles {
     private static final String POD_SETTINGS =
             "include_if_exists '/run/pgbaton/pod.conf'\ninclude_if_exists '/run/pgbaton/extensions.conf'\n";
 
-    /**
-     * Keeps one client's SET, such as the empty search_path of pg_dump, away from the next client.
-     * RESET ALL leaves the role alone. DISCARD ALL would also release advisory locks that their
-     * clients believe they hold.
-     */
-    private static final String RESET_AFTER_TRANSACTION =
-            """
-            server_reset_query = RESET SESSION AUTHORIZATION; RESET ROLE; RESET ALL
-            server_reset_query_always = 1
-            """;
-
     private ConfigFiles() {}
 
     public static List<ConfigMap> of(Blueprint blueprint) {
@@ -72,7 +61,8 @@ public final class ConfigFiles {
                                 base("pg_hba.conf"), blueprint.spec(), blueprint.upgrading())));
     }
 
-    private static ConfigMap pgbouncer(Blueprint blueprint) {
+    /** Returns the ConfigMap of the pools. */
+    public static ConfigMap pgbouncer(Blueprint blueprint) {
         BatonClusterSpec.PgBouncer wanted = blueprint.spec().pgbouncer();
         String settings =
                 base("pgbouncer.ini")
@@ -81,10 +71,10 @@ public final class ConfigFiles {
         settings = set(settings, "pool_mode", wanted.poolMode());
         settings = set(settings, "default_pool_size", wanted.poolSize());
         settings = set(settings, "max_client_conn", wanted.maxClientConnections());
-        settings +=
-                wanted.poolMode().equals("transaction") && wanted.resetAfterTransaction()
-                        ? RESET_AFTER_TRANSACTION
-                        : "server_reset_query = DISCARD ALL\nserver_reset_query_always = 0\n";
+        if (wanted.poolMode().equals("session") || !wanted.resetAfterTransaction()) {
+            // PgBouncer's default is DISCARD ALL at the end of a session.
+            settings = settings.replaceAll("(?m)^server_reset_query.*\n", "");
+        }
         settings += "max_db_connections = " + wanted.maxDatabaseConnections() + "\n";
         return configMap(
                 blueprint, blueprint.names().object(PGBOUNCER), Map.of("pgbouncer.ini", settings));

@@ -195,14 +195,15 @@ class ObjectsTest {
     @Test
     void shouldResetAConnectionCompletelyOnlyInSessionMode() {
         assertThat(poolSettings("poolMode: session, poolSize: 7, resetAfterTransaction: true"))
-                .contains("pool_mode = session\n", "default_pool_size = 7\n", "DISCARD ALL")
-                .doesNotContain("RESET ALL", "pool_mode = transaction");
+                .contains("pool_mode = session\n", "default_pool_size = 7\n")
+                .doesNotContain("server_reset_query", "pool_mode = transaction");
     }
 
     @Test
-    void shouldResetAfterEachTransactionOnlyIfAskedTo() {
-        assertThat(poolSettings("poolMode: transaction")).contains("server_reset_query_always = 0");
-        assertThat(poolSettings("poolMode: transaction, resetAfterTransaction: true"))
+    void shouldResetAfterEachTransactionUnlessThatIsTurnedOff() {
+        assertThat(poolSettings("resetAfterTransaction: false"))
+                .doesNotContain("server_reset_query");
+        assertThat(poolSettings("poolMode: transaction"))
                 .contains("server_reset_query_always = 1", "RESET ROLE");
     }
 

@@ -2,6 +2,7 @@ package io.pgbaton.pools.domain;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.PrimaryCheck;
+import io.pgbaton.cluster.domain.StandbyNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -75,9 +76,9 @@ public record Fragment(String cluster, Target target, List<String> databases) {
 
     /**
      * Returns the {@code connect_query} that ends a server connection unless it has reached the
-     * identified primary. PgBouncer resolves host names and reconnects on its own, so the check
-     * must run on each server connection before a client gets it. PgBouncer ignores errors of this
-     * query, so the session terminates itself, which every role may do.
+     * identified primary, and that is not fenced. PgBouncer resolves host names and reconnects on
+     * its own, so the check must run on each server connection before a client gets it. PgBouncer
+     * ignores errors of this query, so the session terminates itself, which every role may do.
      */
     private String connectQuery() {
         PrimaryCheck check = target.check();
@@ -85,7 +86,8 @@ public record Fragment(String cluster, Target target, List<String> databases) {
             return "";
         }
         String sql =
-                "select pg_terminate_backend(pg_backend_pid()) where not (" + check.sql() + ")";
+                "select pg_terminate_backend(pg_backend_pid()) where not (%s) or %s"
+                        .formatted(check.sql(), StandbyNames.FENCED_SQL);
         return " connect_query='" + sql.replace("'", "''") + "'";
     }
 }

@@ -155,6 +155,7 @@ public final class PgBouncerObserver implements PoolObserver {
                     null,
                     null,
                     null,
+                    null,
                     null);
         }
     }
@@ -224,11 +225,29 @@ public final class PgBouncerObserver implements PoolObserver {
                         remarks.isEmpty() ? null : remarks,
                         logins == null ? applications.refused(now) : logins,
                         queryWaitMillis(settings),
-                        applications.clients(now));
+                        applications.clients(now),
+                        resetsSessions(pools));
         boolean idle =
                 paused.isEmpty() && seen.logins() == null && !applications.mayBeRejected(now);
         settled = idle ? new Settled(seen, routes(rows)) : null;
         return seen;
+    }
+
+    /** A database or user can have its own {@code pool_mode}, which only its pool shows. */
+    private @Nullable Boolean resetsSessions(Rows pools) {
+        String query = settings.get("server_reset_query");
+        if (query == null) {
+            return null;
+        }
+        boolean sessionMode =
+                "session".equals(settings.get("pool_mode"))
+                        && IntStream.range(0, pools.size())
+                                .filter(row ->
+                                        databases.contains(pools.textOrEmpty(row, "database")))
+                                .allMatch(row ->
+                                        pools.textOrEmpty(row, "pool_mode").equals("session"));
+        return !query.isBlank()
+                && (sessionMode || "1".equals(settings.get("server_reset_query_always")));
     }
 
     private PoolObserved repeated(PoolObserved seen) {
@@ -246,7 +265,8 @@ public final class PgBouncerObserver implements PoolObserver {
                 seen.remarks(),
                 null,
                 seen.queryWaitMillis(),
-                seen.clients());
+                seen.clients(),
+                seen.resetsSessions());
     }
 
     /** Returns the columns of {@code SHOW DATABASES} that do not change with the load. */

@@ -106,6 +106,7 @@ public final class PgpoolObserver implements PoolObserver {
                 remarks.isEmpty() ? null : remarks,
                 null,
                 null,
+                null,
                 null);
     }
 

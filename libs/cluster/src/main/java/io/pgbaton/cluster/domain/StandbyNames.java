@@ -14,6 +14,10 @@ public record StandbyNames(String value) {
 
     private static final String FENCED = "pgbaton_fenced_";
 
+    /** An SQL condition that is true on a fenced primary, and that every role may evaluate. */
+    public static final String FENCED_SQL =
+            "strpos(current_setting('synchronous_standby_names'), '" + FENCED + "') > 0";
+
     /**
      * The value for standbys, which no node can satisfy. It is set in advance, so that a promoted
      * standby never acknowledges a commit by itself (I6).

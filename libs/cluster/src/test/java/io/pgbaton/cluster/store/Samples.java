@@ -223,6 +223,7 @@ public final class Samples {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 }

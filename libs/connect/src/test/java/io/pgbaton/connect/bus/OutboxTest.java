@@ -200,6 +200,7 @@ class OutboxTest {
                         null,
                         null,
                         null,
+                        null,
                         null));
     }
 

@@ -65,6 +65,7 @@ class PoolLinesTest {
                 remarks,
                 null,
                 null,
+                null,
                 null);
     }
 }

@@ -156,8 +156,8 @@ final class ConsoleAnswers {
     }
 
     /**
-     * Returns whether this PgBouncer version lets any console user kill clients (CVE-2026-6667,
-     * before 1.25.2).
+     * Returns whether this PgBouncer version lets a client run statements as another user in
+     * transaction mode (CVE-2026-145683, before 1.26.2).
      */
     static boolean vulnerable(String version) {
         Matcher matcher = VERSION.matcher(version);
@@ -166,7 +166,7 @@ final class ConsoleAnswers {
         }
         int patch = matcher.group(3) == null ? 0 : number(matcher.group(3));
         int all = number(matcher.group(1)) * 1_000_000 + number(matcher.group(2)) * 1_000 + patch;
-        return all < 1_025_002;
+        return all < 1_026_002;
     }
 
     /** Quotes a database name for use in a console command. */

@@ -259,8 +259,7 @@ public final class PgBouncerConsole implements Console {
             LOG.infof("connected to the PgBouncer console console=%s version=%s", address, version);
             if (ConsoleAnswers.vulnerable(version)) {
                 LOG.warnf(
-                        "any console user of %s can kill clients (CVE-2026-6667); upgrade to 1.25.2"
-                                + " console=%s",
+                        "a client of %s can run statements as another user (CVE-2026-145683), unless its distributor has fixed that; upgrade to 1.26.2 console=%s",
                         version, address);
             }
         }

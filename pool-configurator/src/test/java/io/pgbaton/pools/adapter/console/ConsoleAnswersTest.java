@@ -93,11 +93,12 @@ class ConsoleAnswersTest {
     @CsvSource({
         "PgBouncer 1.24.1, true",
         "PgBouncer 1.25.1, true",
-        "PgBouncer 1.25.2, false",
-        "PgBouncer 1.26.0, false",
+        "PgBouncer 1.26.1, true",
+        "PgBouncer 1.26.2, false",
+        "PgBouncer 1.27.0, false",
         "Odyssey 1.4, false"
     })
-    void shouldKnowTheVersionsWhoseConsoleUsersCanKillClients(String version, boolean vulnerable) {
+    void shouldKnowTheVersionsWhoseClientsCanActAsAnotherUser(String version, boolean vulnerable) {
         assertThat(ConsoleAnswers.vulnerable(version)).isEqualTo(vulnerable);
     }
 
