@@ -257,6 +257,7 @@ class PoolConfiguratorIT {
     @Test
     void shouldGiveNoClientAConnectionToAFencedServer() throws Exception {
         // Given
+        setStandbyNames("= pg2");
         NodeIdentity primary =
                 new NodeIdentity(address("pg1"), 5432, null, "a test", Instant.now());
         put(Key.identities(CLUSTER), new Identities(null, Map.of("pg1", primary)));
