@@ -1,6 +1,6 @@
 ---
 # Removes pgbaton. The primary and its standbys keep running, and PgBouncer keeps routing to the current primary, but there is no automatic
-# failover any more.
+# failover any more. PgBouncer keeps its last copy of pg_hba.conf.
 - name: Remove pgbaton
   hosts: pgbaton
   gather_facts: false
@@ -65,6 +65,7 @@
         state: absent
       loop:
         - /etc/sudoers.d/pgbaton
+        - /etc/systemd/system/pgbaton-pool-rules.service.d
         - /etc/systemd/system/pgbaton-keys.service
         - /etc/systemd/system/pgbaton-keys.timer
         - /etc/pgbaton/secrets

@@ -30,6 +30,12 @@
       when: pgbaton_haproxy
     - role: pgbaton.cluster.monitoring
   post_tasks:
+    - name: Restrict the pools of an earlier installation
+      ansible.builtin.include_role:
+        name: pgbaton.cluster.pgbouncer
+        tasks_from: restrict
+      when: pgbaton_pool_admits_all
+
     - name: Print the connection strings for clients
       vars:
         site_login: "postgresql://{{ 'USER' if pgbaton_take_over else pgbaton_owner }}:PASSWORD@"

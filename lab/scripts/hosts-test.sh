@@ -113,6 +113,43 @@ case_site() {
     fail "$old is not streaming from the new primary"
 }
 
+# login ADDRESS USER PASSWORD [DATABASE [STATEMENT]]: runs a statement through one pool, from outside the hosts.
+login() { pgbaton hosts run env "PGPASSWORD=$3" psql --no-psqlrc --command="${5-select}" "host=$1 port=6432 user=$2 dbname=${4-app}"; }
+
+# is_refused WORDS ARGUMENT...: succeeds if the login fails with these words.
+is_refused() { ! login "${@:2}" >"$log" 2>&1 && grep -q "$1" "$log"; }
+
+as_superuser() { pgbaton hosts sh db1 su postgres -c 'psql --no-psqlrc --quiet --set=ON_ERROR_STOP=1' <<<"$1" >"$log" 2>&1 || fail "db1 refused: $1"; }
+
+# The clients' rule does not cover the hosts, as if they were in other subnets.
+case_access() {
+    local few='{"pgbaton_shared_address": "", "pgbaton_backups": {}, "pgbaton_kafka_hosts": [], "pgbaton_clients": ["10.77.0.1/32"]}' direct
+    local rules=/etc/postgresql/17/main/pg_hba.conf pool=10.77.0.13
+    make_cluster
+    direct=$(grep -o 'postgresql://[^"]*:5432[^"]*' "$log")
+    step "using the connection string for sessions, and checking that the pool keeps no setting"
+    pgbaton hosts run psql --no-psqlrc --set=ON_ERROR_STOP=1 -c 'create temporary table t ()' -c 'table t' "${direct/PASSWORD/$password}" >"$log" 2>&1 ||
+        fail "the second connection string does not give a session"
+    sql "set search_path = ''"
+    sql 'table written'
+    step "logging in with a new role and a changed password, at a pool whose PostgreSQL is stopped"
+    pgbaton hosts sh db3 systemctl stop postgresql@17-main
+    as_superuser "create role staff; create role reader login password 'r' in role staff; alter role app password 'changed'; alter role postgres password 'p'"
+    { login $pool reader r && login $pool app changed; } >"$log" 2>&1 || fail "the pool refused a valid password"
+    is_refused 'authentication failed' $pool app "$password" || fail "the pool accepted the previous password"
+    is_refused 'no such user' $pool postgres p || fail "the pool admitted a superuser"
+    is_refused rejected $pool pgbaton_pool "$(sed -n 's/^  pool: //p' "$hosts/pgbaton-secrets.yml")" pgbouncer 'show version' ||
+        fail "the admin console admitted another host"
+    step "rejecting a group in the primary's pg_hba.conf"
+    pgbaton hosts sh db1 sh -ec "sed -i '1i host all +staff samenet reject' $rules; systemctl reload postgresql@17-main"
+    await "the pool applies the rule" is_refused rejected $pool reader r
+    login $pool app changed >"$log" 2>&1 || fail "the rule has locked out another role"
+    step "adding a rule that PgBouncer cannot express"
+    pgbaton hosts sh db1 sh -ec "sed -i '1i host all app .example.com reject' $rules; systemctl reload postgresql@17-main"
+    await "the pool rejects the role everywhere" is_refused rejected $pool app changed
+    pgbaton hosts sh db3 journalctl --unit=pgbaton-pool-rules | grep 'cannot express the address .example.com' >"$log" || fail "the rule was not reported"
+}
+
 case_upkeep() {
     make_cluster
     step "running the playbook again, which must change nothing"

@@ -42,7 +42,7 @@ unit_shellcheck() {
     "${where[@]}" "${shellcheck[@]}" --external-sources --source-path=SCRIPTDIR \
         .ci/run commit-guard/install.sh lab/scripts/netns/bin/java release/{,etcd/}*.sh release/images/* lab/kubernetes/drivers/run \
         k8s/make-secrets k8s/images/* pipelines/{common.sh,get-command,check,apply,wait,measure,approved} ansible/roles/*/files/*.sh \
-        packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
+        packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/* packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
         share/pgbaton-archive
 }
 

@@ -10,6 +10,7 @@ pgbaton_secrets_file: "{{ inventory_dir }}/pgbaton-secrets.yml"
 pgbaton_apt_sources: []
 pgbaton_packages: ""
 pgbaton_clients: [samenet]
+pgbaton_restrict_pools: false
 pgbaton_tls: true
 pgbaton_take_over: false
 # Ansible validates these variables before the role has set pgbaton_local_hosts.

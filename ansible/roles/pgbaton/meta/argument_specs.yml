@@ -47,10 +47,14 @@ argument_specs:
         type: str
         default: ""
       pgbaton_clients:
-        description: The addresses that may connect directly to PostgreSQL, in the syntax of pg_hba.conf.
+        description: The addresses that may connect to PostgreSQL and PgBouncer, in the syntax of pg_hba.conf.
         type: list
         elements: str
         default: [samenet]
+      pgbaton_restrict_pools:
+        description: Confirms once that the pools of an installation before 0.8.0 may restart, and then apply pg_hba.conf.
+        type: bool
+        default: false
       pgbaton_take_over:
         description: >-
           Whether to adopt a streaming replication cluster that already runs on the hosts. Its databases, roles, passwords and

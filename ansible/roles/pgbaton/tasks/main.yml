@@ -60,6 +60,9 @@
   ansible.builtin.meta: end_host
   when: ansible_check_mode and not pgbaton_there.stat.exists
 
+- name: Check that no client is locked out unasked
+  ansible.builtin.import_tasks: consent.yml
+
 - name: Generate or load the secrets
   ansible.builtin.import_tasks: secrets.yml
 

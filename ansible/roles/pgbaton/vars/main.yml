@@ -1,6 +1,8 @@
 ---
 pgbaton_packages_new: "{{ query('ansible.builtin.fileglob', pgbaton_packages ~ '/*.deb') }}"
 pgbaton_certificates: /etc/pgbaton/tls
+# The password with which PgBouncer looks up those of its clients. It is derived, so that an earlier secrets file needs no new entry.
+pgbaton_auth_password: "{{ ('pgbaton_auth' ~ pgbaton_secrets.authority) | hash('sha256') }}"
 # The systemd units of third-party software on this host.
 pgbaton_units: >-
   {{ ['pgbouncer'] + (['etcd'] if inventory_hostname in pgbaton_etcd_hosts else []) + (['patroni'] if pgbaton_engine == 'patroni' else [])

@@ -27,7 +27,7 @@
     name: "postgresql-{{ pgbaton_postgres_version }}"
     selection: hold
 
-- name: Write the .pgpass file for replication and the PgBouncer health check
+- name: Write the .pgpass file for replication and for PgBouncer
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -35,5 +35,6 @@
     written_text: |
       *:*:*:pgbaton_repl:{{ pgbaton_secrets.replication }}
       *:6432:pgbouncer:pgbaton_pool:{{ pgbaton_secrets.pool }}
+      *:6432:postgres:pgbaton_auth:{{ pgbaton_auth_password }}
     written_owner: postgres
     written_mode: "0600"

@@ -30,7 +30,7 @@
 - name: Read pgbaton's grant scripts
   ansible.builtin.command:
     cmd: >-
-      cat /usr/share/pgbaton/grants{{ '-patroni' if pgbaton_engine == 'patroni' }}.sql
+      cat /usr/share/pgbaton/grants{{ '-patroni' if pgbaton_engine == 'patroni' }}.sql /usr/share/pgbaton/grants-pool.sql
       {{ '/usr/share/pgbaton/grants-backup.sql' if pgbaton_backups }}
   register: postgres_grants
   changed_when: false
@@ -42,7 +42,7 @@
     argv: [psql, --no-psqlrc, --quiet, --set=ON_ERROR_STOP=1]
     stdin: "{{ lookup('ansible.builtin.template', 'roles.sql.j2') }}"
   vars:
-    postgres_version_of_grants: "grants {{ postgres_grants.stdout | hash('sha256') }}"
+    postgres_version_of_grants: "grants {{ (postgres_grants.stdout ~ pgbaton_auth_password) | hash('sha256') }}"
   become: true
   become_user: postgres
   when:

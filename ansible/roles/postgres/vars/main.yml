@@ -12,16 +12,16 @@ postgres_access: |
   {% for host in groups['pgbaton'] %}
   {% set address = hostvars[host].pgbaton_host_address %}
   {% set type = 'hostssl' if pgbaton_tls else 'host' %}
-  {{ type }}  postgres  pgbaton,pgbaton_monitor  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  scram-sha-256
+  {{ type }}  postgres  pgbaton,pgbaton_monitor,pgbaton_auth  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  scram-sha-256
   {{ type }}  {{ pgbaton_databases | join(',') }}  pgbaton_monitor  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  scram-sha-256
   {{ type }}  postgres,replication  pgbaton_repl  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  scram-sha-256
   {% endfor %}
-  host  all  pgbaton,pgbaton_monitor,pgbaton_repl  all  reject
-# The lines of pg_hba.conf for clients. With two sites, each PgBouncer must also reach a primary in the other site's network.
+  host  all  pgbaton,pgbaton_monitor,pgbaton_repl,pgbaton_auth  all  reject
+# The lines of pg_hba.conf for clients. Each PgBouncer must reach the primary too, from any network.
 postgres_client_access: |
   {% for client in pgbaton_clients %}
   host  all  all  {{ client }}  scram-sha-256
   {% endfor %}
-  {% for address in groups['pgbaton'] | map('extract', hostvars, 'pgbaton_host_address') if pgbaton_two_sites %}
+  {% for address in groups['pgbaton'] | map('extract', hostvars, 'pgbaton_host_address') %}
   {{ 'hostssl' if pgbaton_tls else 'host' }}  all  all  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  scram-sha-256
   {% endfor %}
