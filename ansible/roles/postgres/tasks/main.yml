@@ -134,12 +134,12 @@
 
 # After a takeover, or if another file overrides pgbaton.conf, the list is elsewhere.
 - name: Add the commit guard to the preloaded libraries
-  ansible.builtin.script:
-    cmd: commit-guard.sh {{ postgres_programs }} {{ postgres_settings }}/postgresql.conf
+  ansible.builtin.command:
+    argv: [bash, -c, "{{ lookup('ansible.builtin.file', 'commit-guard.sh') }}", commit-guard.sh, "{{ postgres_programs }}", "{{ postgres_settings }}/postgresql.conf"]
   become: true
   become_user: postgres
   register: postgres_guard
-  changed_when: postgres_guard.stdout | trim != ''
+  changed_when: postgres_guard.stdout != ''
   notify: Reload PostgreSQL
   when: postgres_has_data.stat.exists
 

@@ -86,8 +86,8 @@ public final class AsyncDataLossEstimate {
     }
 
     /**
-     * Returns the veto against any automatic failover after the quorum rule was edited. Nobody has
-     * accepted a loss then, and the primary's last known position is only a lower bound.
+     * Returns the veto against any automatic failover after the quorum rule was edited. The user
+     * has not accepted a loss then, and the primary's last known position is only a lower bound.
      */
     public static Optional<CandidateChoice.Outcome.Refused> vetoAfterEdit(Topology topology) {
         return topology.ruleWasEdited()

@@ -148,6 +148,36 @@ class OperatorApiIT extends OperatorApiFixture {
 
     @Test
     @Order(6)
+    void shouldTurnOnTheResetOnceWhereTheEarlierDefaultWasStored() {
+        // Given
+        LAB.stopOperator();
+        ORDERS.edit("pgbouncer: { resetAfterTransaction: false }");
+        ORDERS.kubectl()
+                .run(
+                        "patch",
+                        "configmap",
+                        "orders-pgbouncer",
+                        "--type=merge",
+                        "--field-manager=pgbaton-operator",
+                        "--patch=data: { pgbouncer.ini: server_reset_query = DISCARD ALL }");
+
+        // When
+        LAB.startOperator();
+
+        // Then
+        await("the reset", () -> poolSettings().contains("server_reset_query_always = 1"));
+        ORDERS.edit("pgbouncer: { resetAfterTransaction: false }");
+        await("the user's choice", () -> !poolSettings().contains("server_reset_query"));
+        ORDERS.edit("pgbouncer: null");
+    }
+
+    private static String poolSettings() {
+        return ORDERS.kubectl()
+                .run("get", "configmap", "orders-pgbouncer", "--output=jsonpath={.data}");
+    }
+
+    @Test
+    @Order(7)
     void shouldLeaveTheObjectsOfOthersAlone() {
         // Given
         ResourceCluster clashing = new ResourceCluster(ORDERS.kubectl(), "orders-pool");
@@ -162,7 +192,7 @@ class OperatorApiIT extends OperatorApiFixture {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void shouldNeverAllowANewDatabaseWhileAVolumeWithDataRemains() {
         // Given
         LAB.etcdctl("del", "--prefix", Key.clusterPrefix(ORDERS.id()));
@@ -187,7 +217,7 @@ class OperatorApiIT extends OperatorApiFixture {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void shouldKeepTheStateOfADeletedResourceUntilItsVolumesAreDeleted() {
         // Given
         LAB.adopt(ORDERS, "orders-1");
