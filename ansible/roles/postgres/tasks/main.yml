@@ -135,7 +135,13 @@
 # After a takeover, or if another file overrides pgbaton.conf, the list is elsewhere.
 - name: Add the commit guard to the preloaded libraries
   ansible.builtin.command:
-    argv: [bash, -c, "{{ lookup('ansible.builtin.file', 'commit-guard.sh') }}", commit-guard.sh, "{{ postgres_programs }}", "{{ postgres_settings }}/postgresql.conf"]
+    argv:
+      - bash
+      - -c
+      - "{{ lookup('ansible.builtin.file', 'commit-guard.sh') }}"
+      - commit-guard.sh
+      - "{{ postgres_programs }}"
+      - "{{ postgres_settings }}/postgresql.conf"
   become: true
   become_user: postgres
   register: postgres_guard

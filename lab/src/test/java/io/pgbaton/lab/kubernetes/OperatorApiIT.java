@@ -158,7 +158,6 @@ class OperatorApiIT extends OperatorApiFixture {
                         "configmap",
                         "orders-pgbouncer",
                         "--type=merge",
-                        "--field-manager=pgbaton-operator",
                         "--patch=data: { pgbouncer.ini: server_reset_query = DISCARD ALL }");
 
         // When
