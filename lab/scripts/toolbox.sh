@@ -140,10 +140,8 @@ from_conda() {
     return "$failed"
 }
 
-# Installs the tools that inspect the files to be packaged, and builds the commit guard for each version of PostgreSQL.
+# Installs the tools that inspect the files to be packaged.
 ensure_pack_packages() {
-    local major
-    for major in 15 16 17 18 19; do require_postgres $major; done
     add_packages "the packaging tools" "${pack_packages[*]}" readelf unzip ||
         die "PGBATON_TOOLBOX=host, but this machine lacks the packaging tools." "Install them: apt-get install ${pack_packages[*]}"
 }
