@@ -22,10 +22,11 @@ public interface CoordinatorConfig {
     Optional<String> advertisedAddress();
 
     /**
-     * The programs that this process may run for cluster files, spelled as in those files. If
-     * unset, all programs are allowed.
+     * The programs or whole commands that this process may run for cluster files, spelled as in
+     * those files.
      */
-    Optional<List<String>> programs();
+    @WithDefault("ssh -o BatchMode=yes {host} restart")
+    List<String> programs();
 
     /**
      * Whether the nodes are Kubernetes pods in the coordinator's namespace, each named after its

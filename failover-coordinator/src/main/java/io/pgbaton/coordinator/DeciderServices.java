@@ -36,7 +36,7 @@ class DeciderServices {
     @Produces
     @Singleton
     PermittedPrograms programs(CoordinatorConfig config) {
-        return PermittedPrograms.configured(config.programs());
+        return PermittedPrograms.listed(config.programs());
     }
 
     @Produces

@@ -1,7 +1,7 @@
 package io.pgbaton.lab;
 
-import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.RunFolder;
+import io.pgbaton.lab.server.AgentScript;
 import io.pgbaton.lab.server.ArchiveRepository;
 import io.pgbaton.lab.server.EtcdServer;
 import io.pgbaton.lab.server.KafkaBroker;
@@ -217,9 +217,8 @@ final class LabServers {
         }
         LabNames names = new LabNames(run);
         settings.replaceAll((_, value) -> names.in(value));
-        if (kind == ServiceKind.FAILOVER_COORDINATOR && !Machine.privileged()) {
-            // Every user of this machine can write to the lab's etcd, and so change a cluster file.
-            settings.put("pgbaton.programs", RestartScript.path(run).toString());
+        if (kind == ServiceKind.FAILOVER_COORDINATOR) {
+            settings.put("pgbaton.programs", RestartScript.path(run) + "," + AgentScript.path(run));
         }
         if (kind == ServiceKind.POOL_CONFIGURATOR) {
             settings.put("pgbaton.hosts-file", names.poolHosts().toString());

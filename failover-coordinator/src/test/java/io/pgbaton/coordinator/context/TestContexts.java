@@ -14,7 +14,6 @@ import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.coordinator.recovery.host.CommandRestart;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
-import io.pgbaton.coordinator.recovery.host.PermittedPrograms;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -53,7 +52,7 @@ public final class TestContexts {
                 moveEtcdLeader,
                 null,
                 new RoutineLogins(System::nanoTime),
-                PermittedPrograms.ALL);
+                _ -> true);
     }
 
     /** Returns a context in which standbys resolve host names themselves. */
@@ -74,7 +73,7 @@ public final class TestContexts {
                 clock,
                 restart,
                 ReplicationRoutes.NONE,
-                PermittedPrograms.ALL);
+                _ -> true);
     }
 
     /** Returns a context that restarts nodes with the cluster file's {@code restart.command}. */
@@ -86,7 +85,7 @@ public final class TestContexts {
             EventSink events,
             Clock clock) {
         NodeRestart restart =
-                new CommandRestart(spec.restart(), NodeActivity.UNOBSERVED, PermittedPrograms.ALL);
+                new CommandRestart(spec.restart(), NodeActivity.UNOBSERVED, _ -> true);
         return recovery(spec, dialer, guard, timing, events, clock, restart);
     }
 }

@@ -14,7 +14,6 @@ import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.context.PoolPods;
 import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderFixture;
-import io.pgbaton.coordinator.recovery.host.PermittedPrograms;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,7 +115,7 @@ class PodLabelerTest {
                 host -> {},
                 pods,
                 new RoutineLogins(System::nanoTime),
-                PermittedPrograms.ALL);
+                _ -> true);
     }
 
     private static final class Pods implements NodePods {

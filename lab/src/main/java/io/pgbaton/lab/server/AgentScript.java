@@ -73,6 +73,11 @@ public record AgentScript(RunFolder run) {
     }
 
     private Path path() {
+        return path(run);
+    }
+
+    /** Returns the path of a run's script. */
+    public static Path path(RunFolder run) {
         return run.folder().resolve("agent");
     }
 

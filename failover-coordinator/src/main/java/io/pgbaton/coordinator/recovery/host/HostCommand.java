@@ -23,7 +23,7 @@ public final class HostCommand {
 
     private final List<String> arguments;
     private final Duration timeout;
-    private final PermittedPrograms permitted;
+    private final Optional<String> objection;
     private volatile boolean withdrawn;
     private volatile @Nullable Process process;
 
@@ -57,7 +57,7 @@ public final class HostCommand {
      */
     public HostCommand(
             ClusterSpec.Command command, ClusterSpec.Node node, PermittedPrograms permitted) {
-        this.permitted = permitted;
+        this.objection = permitted.objection(command);
         this.timeout = command.timeout();
         this.arguments =
                 command.command().stream()
@@ -79,7 +79,6 @@ public final class HostCommand {
         if (withdrawn) {
             return WITHDRAWN;
         }
-        Optional<String> objection = permitted.objection(arguments.getFirst());
         if (objection.isPresent()) {
             return new Result(End.NOT_STARTED, objection.get());
         }

@@ -88,8 +88,7 @@ class CommandRestartTest {
 
     private Optional<String> restart(String script, Duration timeout, NodeActivity activity) {
         List<String> command = List.of("sh", "-c", "cd \"$0\"; " + script, directory.toString());
-        return new CommandRestart(
-                        new ClusterSpec.Command(command, timeout), activity, PermittedPrograms.ALL)
+        return new CommandRestart(new ClusterSpec.Command(command, timeout), activity, _ -> true)
                 .run(NODE);
     }
 }

@@ -41,8 +41,7 @@ class FenceCommandTest {
 
         // When
         Optional<FenceCommand> command =
-                FenceCommand.ifConfigured(
-                        fixture.context.spec(), journal, first, PermittedPrograms.ALL);
+                FenceCommand.ifConfigured(fixture.context.spec(), journal, first, _ -> true);
 
         // Then
         assertThat(command.isPresent()).isEqualTo(due);
@@ -56,8 +55,7 @@ class FenceCommandTest {
 
         // When
         Optional<FenceCommand> command =
-                FenceCommand.ifConfigured(
-                        fixture.context.spec(), begun, true, PermittedPrograms.ALL);
+                FenceCommand.ifConfigured(fixture.context.spec(), begun, true, _ -> true);
 
         // Then
         assertThat(command).isEmpty();

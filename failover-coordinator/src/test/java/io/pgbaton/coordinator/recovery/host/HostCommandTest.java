@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -115,11 +114,15 @@ class HostCommandTest {
     @Test
     void shouldRunOnlyPermittedPrograms() {
         // Given
-        PermittedPrograms permitted = PermittedPrograms.configured(Optional.of(List.of("true")));
+        PermittedPrograms permitted =
+                PermittedPrograms.listed(List.of("true", "sh -c true {host}"));
 
         // When
         List<HostCommand.Result> results =
-                Stream.of(List.of("true"), List.of("sh", "-c", "true"))
+                Stream.of(
+                                List.of("true", "x"),
+                                List.of("sh", "-c", "true", "{host}"),
+                                List.of("sh", "-c", "true"))
                         .map(command ->
                                 new HostCommand(
                                                 new ClusterSpec.Command(command, LONG),
@@ -132,6 +135,7 @@ class HostCommandTest {
         assertThat(results)
                 .containsExactly(
                         new HostCommand.Result(HostCommand.End.DONE, "exited with status 0"),
+                        new HostCommand.Result(HostCommand.End.DONE, "exited with status 0"),
                         new HostCommand.Result(
                                 HostCommand.End.NOT_STARTED,
                                 "sh is not allowed by this coordinator's setting pgbaton.programs"));
@@ -139,8 +143,7 @@ class HostCommandTest {
     }
 
     private static HostCommand command(Duration timeout, String... command) {
-        return new HostCommand(
-                new ClusterSpec.Command(List.of(command), timeout), NODE, PermittedPrograms.ALL);
+        return new HostCommand(new ClusterSpec.Command(List.of(command), timeout), NODE, _ -> true);
     }
 
     private static List<ProcessHandle> children() {
