@@ -72,6 +72,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final HeldStandbys held;
     private final DelayedSlots slots = new DelayedSlots();
     private final ArchiveSlots archiveSlots = new ArchiveSlots();
+    private final WalSwitch walSwitch = new WalSwitch();
     private final ReplicationLoginChange logins = new ReplicationLoginChange();
     private final ReceiverTimeouts receiverTimeouts = new ReceiverTimeouts(System::nanoTime);
     private final NodeDialer dialer;
@@ -193,6 +194,16 @@ public final class StreamingMaintenance implements AutoCloseable {
                                 topology.primary(),
                                 upgrading,
                                 node -> evidence.state(node).isPresent()));
+        if (context.spec().backup() != null) {
+            tasks.runInBackground(
+                    "wal-switch",
+                    WalSwitch.CHECK_INTERVAL,
+                    () ->
+                            walSwitch.check(
+                                    context.withDialer(routineDialer).access(promise),
+                                    topology.primary(),
+                                    upgrading));
+        }
         tasks.runInBackground(
                 "removed-slots",
                 SLOT_CHECK_INTERVAL,

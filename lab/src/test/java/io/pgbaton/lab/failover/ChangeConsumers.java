@@ -64,6 +64,7 @@ final class ChangeConsumers implements AutoCloseable {
                         plugin.name=pgoutput
                         slot.name=debezium
                         slot.failover=true
+                        lsn.flush.mode=connector_and_driver
                         publication.name=changes
                         publication.autocreate.mode=disabled
                         snapshot.mode=no_data

@@ -211,6 +211,28 @@ class LogicalSlotIT {
         assertConsumersHaveExactlyThePrimarysRows();
     }
 
+    @Test
+    @Order(8)
+    void shouldReleaseTheWalWhileTheTablesAreQuiet() {
+        // Given
+        load.stop();
+
+        // When
+        inOrders("select pg_switch_wal()");
+        long written =
+                numbers(primary(), Role.CONTROL, "select pg_current_wal_lsn() - '0/0'")
+                        .iterator()
+                        .next();
+
+        // Then
+        String released =
+                "select restart_lsn - '0/0' from pg_replication_slots where slot_name = 'debezium'";
+        Await.until(
+                "Debezium's slot to advance",
+                TIMEOUT,
+                () -> numbers(primary(), Role.CONTROL, released).iterator().next() > written);
+    }
+
     private void awaitReplaced(PostgresServer old) {
         Await.until("another primary", TIMEOUT, () -> !primary().name().equals(old.name()));
     }

@@ -71,7 +71,7 @@ class ObjectsTest {
                                 .getFirst()
                                 .getData()
                                 .get("postgresql.conf"))
-                .contains("archive_timeout = 60s");
+                .contains("archive_timeout = 5min");
         assertThat(files.getLast().getData().get("pgbouncer.ini"))
                 .contains(
                         "%include /run/pgbouncer/shop-orders-644f7b8c.ini\n",

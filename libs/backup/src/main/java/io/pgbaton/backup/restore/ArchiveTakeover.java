@@ -21,10 +21,10 @@ record ArchiveTakeover(
         BackupTool tool, ArchiveListing planned, InstantSource clock, Predicate<Duration> sleep) {
 
     /**
-     * A running cluster archives at least once a minute, because of its heartbeats and {@code
+     * A running cluster archives at least every five minutes, because of its heartbeats and {@code
      * archive_timeout}.
      */
-    static final Duration QUIET_PERIOD = Duration.ofSeconds(150);
+    static final Duration QUIET_PERIOD = Duration.ofSeconds(390);
 
     ArchiveTakeover(BackupTool tool, ArchiveListing planned) {
         this(tool, planned, InstantSource.system(), Wait::sleep);
