@@ -159,6 +159,11 @@ final class StreamingEngine implements ActiveSiteEngine {
         if (open == null && recordUnconfirmedCommits(topology)) {
             return;
         }
+        if (open == null
+                && round.judgement().verdict().servesClients()
+                && recordReadiness(topology)) {
+            return;
+        }
         maintenance.restartBlockedStandbys(evidence, open != null);
         if (open == null) {
             maintenance.endSilentStreams(topology, evidence);
@@ -200,6 +205,17 @@ final class StreamingEngine implements ActiveSiteEngine {
             return false;
         }
         LOG.warnf("commits may be acknowledged without a standby cause=%s", found.unconfirmed());
+        journalStore.write(found);
+        return true;
+    }
+
+    /** Returns whether the topology has changed, so that the round must begin again. */
+    private boolean recordReadiness(Topology topology) {
+        Topology found = readiness.recordIn(topology);
+        if (found.equals(topology)) {
+            return false;
+        }
+        LOG.infof("readiness of the nodes has changed notReady=%s", found.nodesNotReady());
         journalStore.write(found);
         return true;
     }

@@ -51,7 +51,7 @@ public record Advice(String text, Map<String, String> nodes) {
         Candidates candidates =
                 new Candidates(
                         spec,
-                        primary,
+                        topology,
                         voters,
                         node ->
                                 Eligibility.fromClusterFile(

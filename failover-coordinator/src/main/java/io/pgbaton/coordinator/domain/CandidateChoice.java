@@ -20,8 +20,8 @@ import java.util.TreeSet;
 /**
  * Step 5 of a recovery: chooses the new primary and its quorum rule. Has no side effects.
  *
- * <p>The furthest WAL position among the revoked voters (R) decides (I5). Limits, region and
- * priority only break ties: a preferred node is never promoted if it is behind another one.
+ * <p>The furthest WAL position among the revoked voters (R) decides (I5). Readiness, limits, region
+ * and priority only break ties: a preferred node is never promoted if it is behind another one.
  */
 public final class CandidateChoice {
 
@@ -44,6 +44,7 @@ public final class CandidateChoice {
      * @param revoked the standbys that were revoked in this epoch, voters or not
      * @param mandate who requested the promotion, and which missing voters the request waives
      * @param branches excludes voters on the branch of an abandoned candidate
+     * @param notReady the nodes that lose a tie
      */
     public static Outcome choose(
             ClusterSpec spec,
@@ -53,7 +54,8 @@ public final class CandidateChoice {
             int currentN,
             Collection<Revoked> revoked,
             Mandate mandate,
-            Branches.Check branches) {
+            Branches.Check branches,
+            Set<String> notReady) {
         return choose(
                 spec,
                 epoch,
@@ -63,6 +65,7 @@ public final class CandidateChoice {
                 revoked,
                 mandate,
                 branches,
+                notReady,
                 Veto.BEST_NOT_PROMOTABLE);
     }
 
@@ -82,6 +85,7 @@ public final class CandidateChoice {
             Collection<Revoked> revoked,
             Mandate mandate,
             Branches.Check branches,
+            Set<String> notReady,
             Veto passedOver) {
         SortedMap<String, Revoked> all = comparedStandbys(rules, revoked, mandate);
         SortedMap<String, Revoked> voters = ofOneSystem(rules, all, mandate);
@@ -108,11 +112,15 @@ public final class CandidateChoice {
                     .objection()
                     .ifPresentOrElse(o -> against.put(r.node(), o), () -> legal.add(r));
         }
-        Comparator<Revoked> followable =
-                Comparator.comparing(r -> voters.values().stream().anyMatch(r::hasHigherLimitThan));
         Optional<Revoked> best =
                 legal.stream()
-                        .min(followable.thenComparing(Revoked::node, preference(spec, oldPrimary)));
+                        .min(
+                                Comparator.comparing((Revoked r) -> notReady.contains(r.node()))
+                                        .thenComparing(r ->
+                                                voters.values().stream()
+                                                        .anyMatch(r::hasHigherLimitThan))
+                                        .thenComparing(
+                                                Revoked::node, preference(spec, oldPrimary)));
         if (best.isEmpty()) {
             return new Outcome.Refused(Veto.BEST_NOT_PROMOTABLE, against);
         }

@@ -1,10 +1,12 @@
 package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.evidence.LastAnswer;
 import io.pgbaton.events.NodeState;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,13 +18,12 @@ import org.jspecify.annotations.Nullable;
  * revoked. {@link CandidateChoice} makes the actual choice from the final WAL positions. Has no
  * side effects.
  *
- * @param oldPrimary the node whose region is preferred
  * @param responding the standbys whose WAL positions are compared
  * @param known returns a node's eligibility apart from its WAL position
  */
 record Candidates(
         ClusterSpec spec,
-        String oldPrimary,
+        Topology topology,
         SortedMap<String, NodeState> responding,
         Function<String, Eligibility> known) {
 
@@ -51,7 +52,11 @@ record Candidates(
         return responding.keySet().stream()
                 .filter(node -> wanted == null || node.equals(wanted))
                 .filter(node -> objection(node).isEmpty())
-                .min(CandidateChoice.preference(spec, oldPrimary))
+                .min(
+                        Comparator.comparing(
+                                        (String node) -> topology.nodesNotReady().contains(node))
+                                .thenComparing(
+                                        CandidateChoice.preference(spec, topology.primary())))
                 .orElse(null);
     }
 

@@ -119,8 +119,7 @@ public record ForcePreflight(
                     .keySet()
                     .removeIf(node -> rules.stream().noneMatch(r -> r.voters().contains(node)));
         }
-        return new Candidates(
-                spec, topology.primary(), responding, node -> eligibility(node, votersOnly));
+        return new Candidates(spec, topology, responding, node -> eligibility(node, votersOnly));
     }
 
     private Eligibility eligibility(String node, boolean votersOnly) {

@@ -46,6 +46,7 @@ public final class SwitchoverChoice {
                         revoked,
                         new Mandate(true, wanted, Set.of()),
                         Branches.Check.NONE,
+                        Set.of(),
                         Veto.SWITCHOVER_GIVEN_UP);
         return outcome instanceof CandidateChoice.Outcome.Chosen(var candidate)
                         && !candidate.fork().lsn().atLeast(flushed)

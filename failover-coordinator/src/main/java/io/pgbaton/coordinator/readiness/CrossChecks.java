@@ -106,10 +106,15 @@ final class CrossChecks {
      * clients on the primary.
      *
      * @param nodes the nodes that have just responded
+     * @param notReady the nodes that earlier checks have found not ready
      * @param fromScratch whether an operation waits for the result, so that nothing cached may be
      *     used
      */
-    Readiness findDifferences(Map<String, NodeProfile> nodes, String primary, boolean fromScratch) {
+    Readiness findDifferences(
+            Map<String, NodeProfile> nodes,
+            String primary,
+            Set<String> notReady,
+            boolean fromScratch) {
         NodeProfile profile = nodes.get(primary);
         if (profile == null) {
             return Readiness.NO_PROBLEMS;
@@ -118,7 +123,7 @@ final class CrossChecks {
             usage.clear();
         }
         return new StandbyComparison(ManagedBy.PGBATON, spec, AllowedDifferences.of(spec), usage)
-                .of(nodes)
+                .of(nodes, notReady)
                 .and(new Readiness(refusedClients(primary, profile)))
                 .and(new Readiness(PoolResets.findings(spec, pools.get())));
     }

@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.readiness;
 
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -36,6 +37,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +74,7 @@ public final class ReadinessWatch {
     private final NodeDialer dialer;
 
     private final CrossChecks crossChecks;
+    private final NotReadyNodes notReady;
     private final Alert alert;
     private final BooleanSupplier mayWait;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
@@ -169,6 +172,11 @@ public final class ReadinessWatch {
                         (wanted ? context.dialer() : limited).connect(address, login, timeout);
         this.crossChecks = new CrossChecks(context.withDialer(dialer), nanoTime, pools);
         this.context = context;
+        this.notReady =
+                new NotReadyNodes(
+                        context.spec().nodes().stream()
+                                .map(ClusterSpec.Node::name)
+                                .collect(Collectors.toSet()));
         this.nanoTime = nanoTime;
         this.reader = new FitnessReader(TIMEOUT);
         this.alert = Alert.ofCluster(context, AlertKind.NOT_READY);
@@ -194,6 +202,11 @@ public final class ReadinessWatch {
     /** Returns the result of the last readiness check. */
     public Readiness lastResult() {
         return last.readiness();
+    }
+
+    /** Returns the topology with the nodes that are now known not to be ready. */
+    public Topology recordIn(Topology topology) {
+        return notReady.applyTo(topology);
     }
 
     /** Returns when the last readiness check began, or empty if none has ended. */
@@ -242,6 +255,7 @@ public final class ReadinessWatch {
         long began = nanoTime.getAsLong();
         Instant beganAt = context.clock().instant();
         boolean awaited = wanted;
+        Set<String> listed = notReady.recorded();
         Map<String, NodeProfile> answering = new ConcurrentHashMap<>();
         ClusterSpec spec = context.spec();
         Rehearsal rehearsal = new Rehearsal(context, promise, primary);
@@ -268,8 +282,10 @@ public final class ReadinessWatch {
                         answering.keySet(), tested, primary, last.logins());
         Readiness found =
                 logins.addTo(Readiness.of(spec, nodes, tried, context.clock().instant()), spec)
-                        .and(crossChecks.findDifferences(answering, primary, awaited))
+                        .and(crossChecks.findDifferences(answering, primary, listed, awaited))
+                        .and(new Readiness(context.programs().findings(spec)))
                         .and(new Readiness(List.of(), new TreeMap<>(), unread));
+        notReady.update(found, answering.keySet(), primary, listed);
         Readiness before = last.readiness();
         updateAlert(before, found);
         last = new Found(found, logins, began, interval(before, found));

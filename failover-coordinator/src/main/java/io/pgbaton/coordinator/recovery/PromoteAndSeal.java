@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * Recovery steps 6 to 9 (arm, promote, repoint, seal), which follow the choice of a candidate. Run
@@ -314,10 +315,17 @@ public final class PromoteAndSeal {
         times.recordStepEnd("seal", "marker acknowledged");
         Topology topology =
                 Sealing.topology(
-                        context,
-                        candidate(journal).rule(),
-                        timeline,
-                        journal.kind().name().toLowerCase(Locale.ROOT) + ": " + journal.reason());
+                                context,
+                                candidate(journal).rule(),
+                                timeline,
+                                journal.kind().name().toLowerCase(Locale.ROOT)
+                                        + ": "
+                                        + journal.reason())
+                        .withNotReady(
+                                journalStore
+                                        .topology()
+                                        .map(Topology::nodesNotReady)
+                                        .orElse(Set.of()));
         Journal done = times.addTo(journal).withPhase(RecoveryPhase.DONE);
         journalStore.seal(
                 topology, done, EpochRecord.Outcome.SEALED, Sealing.hold(context, journal));

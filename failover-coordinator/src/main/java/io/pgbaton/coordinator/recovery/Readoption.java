@@ -270,7 +270,8 @@ public final class Readoption {
         Topology topology =
                 Sealing.topology(context, rule, timeline, "re-adopted: " + why)
                         .withPending(carryOverPendingRule(before, journal))
-                        .withUnconfirmed(before.unconfirmed());
+                        .withUnconfirmed(before.unconfirmed())
+                        .withNotReady(before.nodesNotReady());
         journalStore.seal(
                 topology,
                 times.addTo(journal).withPhase(RecoveryPhase.DONE),

@@ -225,7 +225,8 @@ public final class Recovery {
                         mandate.waivesNoVoters()
                                 ? new Branches(context.spec(), topology(), journalStore.epochs())
                                         ::of
-                                : Branches.Check.NONE);
+                                : Branches.Check.NONE,
+                        topology().nodesNotReady());
         if (choice instanceof CandidateChoice.Outcome.Chosen
                 && !hasVoter.test(revocation.revoked().keySet())) {
             choice = new CandidateChoice.Outcome.Refused(Veto.WAITING_FOR_PRIMARY, Map.of());

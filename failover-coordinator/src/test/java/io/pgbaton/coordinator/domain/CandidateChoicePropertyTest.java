@@ -74,7 +74,8 @@ class CandidateChoicePropertyTest {
                     n,
                     revoked(),
                     Mandate.AUTOMATIC,
-                    Branches.Check.NONE);
+                    Branches.Check.NONE,
+                    Set.of());
         }
     }
 

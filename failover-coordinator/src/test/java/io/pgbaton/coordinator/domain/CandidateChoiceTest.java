@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * are pg1 to pg4. The table has these columns:
  *
  * <ul>
- *   <li>cluster: a node's region and priority, or that it is not promotable
+ *   <li>cluster: a node's region and priority, or that it is not promotable; {@code unready} if pg2
+ *       is not ready
  *   <li>order: the node that an operator requests ({@code to}), or the missing voter that the
  *       operator takes responsibility for ({@code without}); empty for an automatic failover
  *   <li>rules: the current quorum rule, followed by other rules that count
@@ -56,6 +57,8 @@ class CandidateChoiceTest {
                     ... the region before priority | pg2:us:900 pg4:eu:101 |               | 2 of pg2 pg3 pg4       | pg2@20 pg3@20 pg4@20             | pg4, 2 of pg2 pg3
                     ... priority, nobody at home   | pg2:us:10 pg3:asia:20 |               | 1 of pg2 pg3           | pg2@20 pg3@20                    | pg3, 1 of pg2
                     ... who may be promoted        | pg2:never             |               | 1 of pg2 pg3           | pg2@20 pg3@20                    | pg3, 1 of pg2
+                    ... readiness before all else  | unready pg3:us:1      |               | 1 of pg2 pg3           | pg2@20 pg3@20                    | pg3, 1 of pg2
+                    the furthest is not ready      | unready               |               | 1 of pg2 pg3           | pg2@21 pg3@20                    | pg2, 1 of pg3
                     a preferred one that is behind | pg2:eu:900 pg3:us:1   |               | 1 of pg2 pg3           | pg2@20 pg3@21                    | pg3, 1 of pg2
                     the furthest is never promoted | pg2:never             |               | 1 of pg2 pg3           | pg2@21 pg3@20                    | best-not-promotable: pg2 has promotable: false; pg3 is behind pg2: 0/20 < 0/21
                     ... is delayed                 |                       |               | 1 of pg2 pg3           | pg2@21:delayed pg3@20            | best-not-promotable: pg2 applies WAL with a delay; pg3 is behind pg2: 0/20 < 0/21
@@ -106,7 +109,8 @@ class CandidateChoiceTest {
                         counted.getFirst().n(),
                         words(revoked).stream().map(CandidateChoiceTest::log).toList(),
                         mandate(words(order)),
-                        Branches.Check.NONE);
+                        Branches.Check.NONE,
+                        words(cluster).contains("unready") ? Set.of("pg2") : Set.of());
 
         // Then
         assertThat(told(chosen)).isEqualTo(outcome);
@@ -129,7 +133,8 @@ class CandidateChoiceTest {
                         1,
                         List.of(later),
                         Mandate.AUTOMATIC,
-                        Branches.Check.NONE);
+                        Branches.Check.NONE,
+                        Set.of());
 
         // Then
         assertThat(outcome)

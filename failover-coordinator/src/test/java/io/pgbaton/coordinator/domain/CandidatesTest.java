@@ -6,6 +6,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,14 @@ class CandidatesTest {
     }
 
     @Test
+    void shouldPreferAReadyNodeOnlyAmongEquals() {
+        assertThat(of(Map.of("pg2", at(1, "0/9"), "pg3", at(1, "0/9")), "pg2").best(null))
+                .isEqualTo("pg3");
+        assertThat(of(Map.of("pg2", at(1, "0/9"), "pg3", at(1, "0/8")), "pg2").best(null))
+                .isEqualTo("pg2");
+    }
+
+    @Test
     void shouldConsiderOnlyTheRequestedNode() {
         // Given
         Candidates equals = of(Map.of("pg2", at(1, "0/9"), "pg3", at(1, "0/9")));
@@ -57,11 +66,11 @@ class CandidatesTest {
         assertThat(equals.best("pg4")).isNull();
     }
 
-    private static Candidates of(Map<String, NodeState> heard) {
+    private static Candidates of(Map<String, NodeState> heard, String... notReady) {
         ClusterSpec spec = Fixtures.specNeverPromoting(4, "pg4");
         return new Candidates(
                 spec,
-                "pg1",
+                Fixtures.topology(3, 1).withNotReady(Set.of(notReady)),
                 new TreeMap<>(heard),
                 node -> Eligibility.fromClusterFile(spec, "pg1", Mandate.AUTOMATIC, node));
     }

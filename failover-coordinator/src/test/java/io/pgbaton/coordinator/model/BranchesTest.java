@@ -155,7 +155,8 @@ class BranchesTest {
                             topology.rule().n(),
                             revoked,
                             Mandate.AUTOMATIC,
-                            fixed ? check : Branches.Check.NONE);
+                            fixed ? check : Branches.Check.NONE,
+                            Set.of());
             if (choice instanceof CandidateChoice.Outcome.Chosen(Journal.Candidate candidate)) {
                 trace.add(
                         "%n%s of %s, after %s"

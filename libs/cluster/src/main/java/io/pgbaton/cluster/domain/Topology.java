@@ -2,6 +2,7 @@ package io.pgbaton.cluster.domain;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param why the reason for this topology
  * @param unconfirmed why the primary may have acknowledged commits without the voters; null if no
  *     such cause is known
+ * @param notReady the nodes that failed their last readiness check as a standby; null if there are
+ *     none
  */
 public record Topology(
         Epoch epoch,
@@ -30,7 +33,8 @@ public record Topology(
         int timeline,
         Instant since,
         String why,
-        @Nullable Unconfirmed unconfirmed) {
+        @Nullable Unconfirmed unconfirmed,
+        @Nullable SortedSet<String> notReady) {
 
     /** A setting of the primary that has bypassed its quorum rule. */
     public enum Unconfirmed {
@@ -42,7 +46,7 @@ public record Topology(
         SYNCHRONOUS_COMMIT
     }
 
-    /** Creates a topology without unconfirmed commits. */
+    /** Creates a topology without unconfirmed commits, whose nodes are all ready. */
     public Topology(
             Epoch epoch,
             String primary,
@@ -51,7 +55,7 @@ public record Topology(
             int timeline,
             Instant since,
             String why) {
-        this(epoch, primary, rule, pending, timeline, since, why, null);
+        this(epoch, primary, rule, pending, timeline, since, why, null, null);
     }
 
     /**
@@ -86,7 +90,26 @@ public record Topology(
      * null.
      */
     public Topology withUnconfirmed(@Nullable Unconfirmed cause) {
-        return new Topology(epoch, primary, rule, pending, timeline, since, why, cause);
+        return new Topology(epoch, primary, rule, pending, timeline, since, why, cause, notReady);
+    }
+
+    /** Returns the nodes that lose a tie when a new primary is chosen. */
+    public Set<String> nodesNotReady() {
+        return notReady == null ? Set.of() : notReady;
+    }
+
+    /** Returns a copy of this topology in which exactly the given nodes are not ready. */
+    public Topology withNotReady(Set<String> nodes) {
+        return new Topology(
+                epoch,
+                primary,
+                rule,
+                pending,
+                timeline,
+                since,
+                why,
+                unconfirmed,
+                nodes.isEmpty() ? null : new TreeSet<>(nodes));
     }
 
     /** Returns the voters of the current and the pending quorum rule. */
@@ -98,11 +121,13 @@ public record Topology(
 
     /** Returns a copy of this topology with the given pending quorum rule, or with none if null. */
     public Topology withPending(@Nullable QuorumRule next) {
-        return new Topology(epoch, primary, rule, next, timeline, since, why, unconfirmed);
+        return new Topology(
+                epoch, primary, rule, next, timeline, since, why, unconfirmed, notReady);
     }
 
     /** Returns a copy of this topology with a new current quorum rule and no pending one. */
     public Topology withRule(QuorumRule next, String reason) {
-        return new Topology(epoch, primary, next, null, timeline, since, reason, unconfirmed);
+        return new Topology(
+                epoch, primary, next, null, timeline, since, reason, unconfirmed, notReady);
     }
 }

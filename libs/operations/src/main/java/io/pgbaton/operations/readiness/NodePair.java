@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The primary and one of its standbys, and the differences found between them. Not thread-safe. */
@@ -20,6 +22,7 @@ final class NodePair {
     private final AllowedDifferences allowed;
     private final List<ReadinessFinding> defects = new ArrayList<>();
     private final List<ReadinessFinding> unchecked = new ArrayList<>();
+    private final Set<String> outages = new TreeSet<>();
 
     NodePair(
             Map.Entry<String, NodeProfile> primary,
@@ -57,6 +60,9 @@ final class NodePair {
                             standbyName,
                             outage ? ReadinessFinding.Weight.UNFIT : ReadinessFinding.Weight.WEAK,
                             text + allowed.hint(name)));
+            if (outage) {
+                outages.add(name);
+            }
         }
     }
 
@@ -68,6 +74,11 @@ final class NodePair {
         if (!allows(name)) {
             unchecked.add(ReadinessFinding.weak(standbyName, text));
         }
+    }
+
+    /** Returns the names of the differences with which clients would fail, or get wrong results. */
+    Set<String> outages() {
+        return outages;
     }
 
     Readiness result() {

@@ -25,6 +25,16 @@ public record StandbyComparison(
      *     is a primary
      */
     public Readiness of(Map<String, NodeProfile> nodes) {
+        return of(nodes, Set.of());
+    }
+
+    /**
+     * Returns the differences, with the roles reversed if the primary was promoted although it was
+     * not ready.
+     *
+     * @param notReady the nodes that were found not ready as standbys
+     */
+    public Readiness of(Map<String, NodeProfile> nodes, Set<String> notReady) {
         List<Map.Entry<String, NodeProfile>> primaries =
                 nodes.entrySet().stream().filter(node -> !node.getValue().inRecovery()).toList();
         if (primaries.size() != 1) {
@@ -43,11 +53,14 @@ public record StandbyComparison(
             if (node.getValue().inRecovery()
                     && !spec.isRemote(node.getKey())
                     && spec.node(node.getKey()).filter(ClusterSpec.Node::promotable).isPresent()) {
-                NodePair pair = new NodePair(primary, node, allowed);
-                HbaDifferences.compare(pair, spec.credentials().replication().user(), addresses);
-                SettingDifferences.compare(pair, spec);
-                ExtensionDifferences.compare(pair, survey);
-                CollationDifferences.compare(pair, survey);
+                if (notReady.contains(primary.getKey()) && !notReady.contains(node.getKey())) {
+                    Set<String> outages = compare(node, primary, survey, addresses).outages();
+                    if (!outages.isEmpty()) {
+                        found = found.and(promotedAnyway(primary.getKey(), node.getKey(), outages));
+                        continue;
+                    }
+                }
+                NodePair pair = compare(primary, node, survey, addresses);
                 if (managedBy == ManagedBy.PGBATON) {
                     // Other failover managers have their own ways to preserve slots.
                     SlotDifferences.compare(pair);
@@ -56,5 +69,27 @@ public record StandbyComparison(
             }
         }
         return found;
+    }
+
+    private NodePair compare(
+            Map.Entry<String, NodeProfile> reference,
+            Map.Entry<String, NodeProfile> other,
+            UsageSurvey survey,
+            Set<InetAddress> addresses) {
+        NodePair pair = new NodePair(reference, other, allowed);
+        HbaDifferences.compare(pair, spec.credentials().replication().user(), addresses);
+        SettingDifferences.compare(pair, spec);
+        ExtensionDifferences.compare(pair, survey);
+        CollationDifferences.compare(pair, survey);
+        return pair;
+    }
+
+    private static Readiness promotedAnyway(String primary, String ready, Set<String> outages) {
+        return new Readiness(
+                List.of(
+                        ReadinessFinding.unfit(
+                                primary,
+                                "was promoted although it was not ready, and still differs from %s in %s, so clients may fail or get wrong results; run: pgbaton switchover --to %1$s"
+                                        .formatted(ready, NodePair.abbreviateList(outages)))));
     }
 }

@@ -116,6 +116,26 @@ class SoftwareDifferencesTest {
         assertThat(nodes.verdict()).isEqualTo("same");
     }
 
+    @Test
+    void shouldNameTheSwitchoverAwayFromAPrimaryThatWasPromotedAlthoughItSortsDifferently() {
+        // Given
+        nodes.primary.locales.add(
+                new NodeProfile.DatabaseLocale("orders", "en_US.UTF-8", "2.17", "2.28", true));
+        nodes.standby.locales.add(
+                new NodeProfile.DatabaseLocale("orders", "en_US.UTF-8", "2.17", "2.17", true));
+
+        // When
+        nodes.notReady = Set.of("pg1");
+
+        // Then
+        assertThat(nodes.compare().promotionBlockers("pg1"))
+                .get()
+                .asString()
+                .contains("differs from pg2 in collation")
+                .endsWith("pgbaton switchover --to pg2");
+        assertThat(nodes.compare().promotionBlockers("pg2")).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"i, unfit", "c, same"})
     void shouldReportAnotherCollationLibraryOnlyIfColumnsUseIt(String provider, String verdict) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The primary pg1 and its standby pg2, which a test modifies and then compares. */
@@ -24,6 +25,9 @@ final class TwoNodes {
     /** Additional lines for the cluster file. */
     String file = "";
 
+    /** The nodes that the topology lists as not ready. */
+    Set<String> notReady = Set.of();
+
     /** Sets a setting on both nodes. */
     void set(String name, String onPrimary, String onStandby) {
         primary.settings.put(name, onPrimary);
@@ -38,7 +42,7 @@ final class TwoNodes {
         ClusterSpec spec = ClusterFiles.orders("pg%d", "10.0.0.%d", file);
         return new StandbyComparison(
                         ManagedBy.PGBATON, spec, AllowedDifferences.of(spec), this::enter)
-                .of(Map.of("pg1", primary.build(), "pg2", standby.build()));
+                .of(Map.of("pg1", primary.build(), "pg2", standby.build()), notReady);
     }
 
     /** Returns the weight of the most severe finding, or "unknown" or "same" if there is none. */
