@@ -129,6 +129,8 @@ class MajorUpgradeIT {
             insert into old_ledger values ('old', 0);
             create table jobs (id int);
             alter extension ltree add table jobs;
+            create materialized view queued as select count(*) from jobs;
+            create unlogged table cache (id int);
             """;
 
     private static final String IN_TEMPLATE = "\\connect template1\n";
@@ -309,15 +311,18 @@ class MajorUpgradeIT {
         refusesAfter(
                 """
                 insert into jobs values (1);
+                insert into cache values (1);
+                refresh materialized view queued;
                 select pg_replication_origin_create('copier');
                 select pg_replication_origin_session_setup('copier');
                 update only ledger set note = 'left out' where id = 1;
                 select pg_replication_origin_session_reset();
                 select pg_replication_origin_drop('copier');
                 """,
-                "rows differ or are missing on the inactive side: rows of public.jobs in orders, rows of public.ledger in orders, rows of public.tree in orders;");
+                "rows differ or are missing on the inactive side: rows of public.cache in orders, rows of public.jobs in orders, rows of public.ledger in orders, rows of public.queued in orders, rows of public.tree in orders;");
         onBothSides("alter table tree drop seen;");
-        superuser("delete from jobs; update only ledger set note = null where id = 1;");
+        superuser(
+                "delete from jobs; delete from cache; refresh materialized view queued; update only ledger set note = null where id = 1;");
     }
 
     /**

@@ -32,9 +32,9 @@ public record Difference(Kind kind, String name) {
         WRITTEN(
                 "other sessions have written to the inactive side: %s; make sure that both sides have the same rows in these tables"),
         OTHER_ROWS(
-                "rows differ or are missing on the inactive side: %s; investigate the differences, or start the upgrade again"),
+                "rows differ or are missing on the inactive side: %s; refresh a materialized view there, and otherwise investigate the differences, or start the upgrade again"),
         UNPROVEN(
-                "not yet verified to be identical on both sides: %s; wait for the row comparison (pgbaton major-upgrade status)"),
+                "not yet verified to be identical on both sides: %s; wait for the row comparison (pgbaton major-upgrade status), which cannot verify a large materialized view or unlogged table"),
         UNSEEN(
                 "pgbaton cannot compare these: %s; verify manually that they are identical on both sides"),
         OBSTACLE("these pre-flight checks now fail: %s (major-upgrade.md#what-stands-against-it)"),

@@ -43,6 +43,10 @@ final class RepeatedPrechecks {
                     new Sought(UpgradePrecheck.FEW_SLOTS, "%s on the side that does not serve"),
                     new Sought(UpgradePrecheck.FEW_SENDERS, "%s on the side that does not serve"));
 
+    /** These do not block the start, because they can be repaired only after the switch. */
+    private static final List<Sought> BEFORE_VERSION_18 =
+            List.of(new Sought(UpgradePrecheck.STORED_WORDS, "tsvector column %s"));
+
     private RepeatedPrechecks() {}
 
     /** Returns the blockers found on either side. */
@@ -51,6 +55,12 @@ final class RepeatedPrechecks {
             throws NodeException {
         List<Difference> found = new ArrayList<>(of(ON_BOTH, serving, databases));
         found.addAll(of(ON_ACTIVE_SIDE, serving, databases));
+        if (follower.ask(
+                        ControlSession.DATABASE,
+                        "select current_setting('server_version_num')::int >= 180000")
+                .isTrue()) {
+            found.addAll(of(BEFORE_VERSION_18, serving, databases));
+        }
         found.addAll(of(ON_BOTH, follower, databases));
         found.addAll(of(ON_INACTIVE_SIDE, follower, databases));
         return found;

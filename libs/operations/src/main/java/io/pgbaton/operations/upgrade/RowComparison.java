@@ -248,13 +248,19 @@ public final class RowComparison {
      * @param doubts the unverified tables, by database
      */
     static List<Difference> differences(Map<String, List<Doubt>> doubts) {
+        // A table that is too slow by itself is always listed, and not compared once it is
+        // accepted.
         boolean late =
-                doubts.values().stream().flatMap(List::stream).mapToLong(Doubt::cost).sum()
+                doubts.values().stream()
+                                .flatMap(List::stream)
+                                .mapToLong(Doubt::cost)
+                                .filter(cost -> cost <= LAST_MILLIS)
+                                .sum()
                         > LAST_MILLIS;
         List<Difference> found = new ArrayList<>();
         doubts.forEach((database, own) ->
                 own.stream()
-                        .filter(doubt -> doubt.other() || late)
+                        .filter(doubt -> doubt.other() || doubt.cost() > LAST_MILLIS || late)
                         .map(doubt ->
                                 new Difference(
                                         doubt.other()

@@ -152,9 +152,9 @@ public enum UpgradePrecheck {
     NO_FUNCTIONS(
             Scope.DATABASE,
             Weight.REFUSES,
-            "the functions that pgbaton needs to publish and compare tables are missing",
+            "the functions that pgbaton needs to publish and compare tables are missing or outdated",
             "run on the primary's host: pgbaton major-upgrade grants | psql (as the superuser)",
-            "select 'pgbaton_upgrade.publish' where to_regprocedure('pgbaton_upgrade.anew()') is null"),
+            "select 'pgbaton_upgrade.publish' where (pg_get_viewdef(to_regclass('pgbaton_upgrade.tables')) like '%relispopulated%') is not true"),
 
     /**
      * A table without a replica identity. Once it is published, updates to it fail on the active
@@ -265,7 +265,7 @@ public enum UpgradePrecheck {
             Scope.DATABASE,
             Weight.TELLS,
             "stored tsvector values, which version 18 would compute differently",
-            "recompute them after the switchover; their indexes are rebuilt before it",
+            "they block the switchover until you accept them; recompute them afterwards",
             """
             select name || '.' || quote_ident(a.attname)
               from tables t
@@ -278,14 +278,14 @@ public enum UpgradePrecheck {
             Scope.DATABASE,
             Weight.TELLS,
             "unlogged tables",
-            "they are empty on the new cluster, as they are after a failover; after a switchback they have their old rows",
+            "their rows are not replicated, and block each switch until both sides have the same, or you accept the difference",
             "select name from tables where kind = 'r' and kept = 'u'"),
 
     MATERIALIZED(
             Scope.DATABASE,
             Weight.TELLS,
             "materialized views",
-            "they keep their contents from the time of the copy; after the switchover: refresh materialized view NAME",
+            "a refresh is not replicated, and blocks the switch until you repeat it on the inactive side, or accept the difference",
             "select name from tables where kind = 'm'"),
 
     EXTENSION(

@@ -1,10 +1,12 @@
 -- The tables whose rows must be equal on both sides, and the function that hashes the rows.
 
 -- A table is divided by the leading columns of its key, as long as their operators are in one schema and their values can be
--- read without user-defined functions. "apart" is true for a table that belongs to an extension and is not replicated.
+-- read without user-defined functions. "apart" is true for what is not replicated: a materialized view, an unlogged table,
+-- or an extension's table without a primary key.
 create or replace view pgbaton_upgrade.tables as
   select c.oid as relation, format('%I.%I', n.nspname, c.relname) as name, key, operators, collated,
-         exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e')
+         c.relkind = 'm' or c.relpersistence = 'u'
+           or exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e')
            and not exists (select from pg_index where indrelid = c.oid and indisprimary and indimmediate) as apart
     from pg_class c join pg_namespace n on n.oid = c.relnamespace
     left join lateral (
@@ -24,7 +26,8 @@ create or replace view pgbaton_upgrade.tables as
                         join pg_namespace s on s.oid = o.opcnamespace
                         join pg_type y on y.oid = o.opcintype) columns) columns
        where leads) k on true
-   where c.relkind = 'r' and c.relpersistence = 'p' and n.nspname !~ '^(pg_|(information_schema|pgbaton(_upgrade|_template)?)$)';
+   where c.relkind in ('r', 'm') and c.relispopulated and c.relpersistence <> 't'
+     and n.nspname !~ '^(pg_|(information_schema|pgbaton(_upgrade|_template)?)$)';
 
 -- Returns a hash of the rows that match the condition. The order of rows and columns does not affect it.
 create or replace function pgbaton_upgrade.sum_of(relation regclass, condition text) returns text
