@@ -44,6 +44,8 @@ RUN if [ "$POSTGRES_SOURCE" = pgdg ]; then \
             >/etc/apt/sources.list.d/pgdg.list; \
     fi \
     && install-packages postgresql-17 pgbackrest zstd
+# An import keeps its source's locale, which is this one at most providers.
+RUN localedef --inputfile=en_US --charmap=UTF-8 en_US.UTF-8
 
 # Debian has only version 17. One image has all versions, because a major upgrade needs the programs of two.
 FROM postgresql AS node-packages

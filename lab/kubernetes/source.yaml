@@ -35,7 +35,7 @@ spec:
               echo 'host all reader all scram-sha-256' >>$PGDATA/pg_hba.conf
               printf '%s\n' "unix_socket_directories = '/run/postgresql'" 'wal_level = logical' >>$PGDATA/postgresql.conf
               pg_ctl --options='-c listen_addresses=' start
-              createdb shop
+              createdb --template=template0 --locale=en_US.UTF-8 shop
               psql --set=ON_ERROR_STOP=1 shop <<'SQL'
               create role reader login replication password 'it''s a \ secret' in role pg_read_all_data;
               alter role reader set statement_timeout = '1ms';

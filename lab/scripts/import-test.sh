@@ -29,7 +29,9 @@ SQL
     done
     echo "default_version = '1'" >/run/extension/15/provider.control
     echo 'create table provider_keys (id int primary key)' >/run/extension/15/provider--1.sql
-    chmod -R a+rX /run/extension
+    mkdir /run/locales-15
+    cp -r /usr/lib/locale/C.utf8 /run/locales-15/only_on_source.UTF-8
+    chmod -R a+rX /run/extension /run/locales-15
     cd /run
     mount -t tmpfs none /tmp
     exec setpriv --reuid=postgres --regid=postgres --init-groups env -i LANG=C.UTF-8 PATH=/run/bin:/usr/lib/postgresql/17/bin:/usr/bin import-test.sh "${2-}"
@@ -61,14 +63,15 @@ same() { [[ $2 == "$1" ]] || fail "expected '$1', but got '$2'"; }
 # start MAJOR PORT
 start() {
     "/usr/lib/postgresql/$1/bin/initdb" --no-sync --auth=trust "/run/data-$1" >/dev/null
-    "/usr/lib/postgresql/$1/bin/pg_ctl" start --silent --pgdata="/run/data-$1" --log="/run/log-$1" \
+    # Only the source finds the locale only_on_source.
+    LOCPATH=/run/locales-$1:/usr/lib/locale "/usr/lib/postgresql/$1/bin/pg_ctl" start --silent --pgdata="/run/data-$1" --log="/run/log-$1" \
         --options="-p $2 -k $PGHOST -c wal_level=logical -c wal_retrieve_retry_interval=1s"
 }
 
-# given SQL: creates the source's database, and the empty one that pgbaton-initialize creates.
+# given SQL [OPTIONS]: creates the source's database, and the empty one that pgbaton-initialize creates.
 given() {
     rm -f $setup/import-{publication,row-security,excluded-*}
-    sql --port=5415 postgres <<<'drop database if exists shop with (force); create database shop; alter role reader reset all'
+    sql --port=5415 postgres <<<"drop database if exists shop with (force); create database shop ${2-}; alter role reader reset all"
     on_source "$1"
     sql postgres <<<"drop database if exists app with (force); drop database if exists pgbaton_import with (force); create database app;
         comment on database app is 'waiting for spec.import'"
@@ -216,6 +219,17 @@ case_view_that_fails_before_the_writers_stop() {
     refuses follow 'The materialized view public.ratios cannot be refreshed: division by zero'
     ! grep 'To complete the import' /run/reports || fail 'the user was asked to stop the writers'
     same 'Nothing was imported.' "$(import cancel)"
+}
+
+case_collation() {
+    local words="select string_agg(word, '' order by word), upper('é') from unnest('{a, B, c}'::text[]) word" locale
+    for locale in "locale 'C'" "locale_provider icu icu_locale 'en-US'"; do
+        given 'create table items (id int primary key)' "template template0 $locale"
+        imports copy
+        same "$(on_source "$words")" "$(as_app "$words")"
+    done
+    given 'create table items (id int primary key)' "template template0 locale 'only_on_source.UTF-8'"
+    refuses copy "no UTF-8 database with the source's locale" only_on_source
 }
 
 case_large_objects() {

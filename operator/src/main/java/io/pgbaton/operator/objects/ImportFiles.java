@@ -21,6 +21,7 @@ public final class ImportFiles {
     public static final String REQUEST = "import";
 
     private static final String CA = "import-ca.crt";
+    private static final String PUBLIC_CAS = "/etc/ssl/certs/ca-certificates.crt";
 
     private ImportFiles() {}
 
@@ -101,10 +102,8 @@ public final class ImportFiles {
 
     /** A connection string of the user's own could name files, or the superuser's socket. */
     private static String source(String name, Map<String, String> secret) {
-        boolean verified = secret.containsKey("ca.crt");
         Map<String, String> values =
-                new TreeMap<>(
-                        Map.of("port", "5432", "sslmode", verified ? "verify-full" : "require"));
+                new TreeMap<>(Map.of("port", "5432", "sslmode", "verify-full"));
         values.putAll(secret);
         Map<String, String> settings = new TreeMap<>();
         settings.put(
@@ -124,8 +123,9 @@ public final class ImportFiles {
                         name,
                         values,
                         "sslmode",
-                        "disable|require" + (verified ? "|verify-ca|verify-full" : ""),
-                        "disable or require, or with the key ca.crt to verify-ca or verify-full"));
+                        "disable|require|verify-full"
+                                + (secret.containsKey("ca.crt") ? "|verify-ca" : ""),
+                        "verify-full, require or disable, or with the key ca.crt to verify-ca"));
         settings.putAll(
                 Map.of(
                         "connect_timeout",
@@ -136,8 +136,10 @@ public final class ImportFiles {
                         "10",
                         "keepalives_count",
                         "6"));
-        if (verified) {
+        if (secret.containsKey("ca.crt")) {
             settings.put("sslrootcert", Pods.SETUP + "/" + CA);
+        } else if ("verify-full".equals(settings.get("sslmode"))) {
+            settings.put("sslrootcert", PUBLIC_CAS);
         }
         return conninfo(settings);
     }

@@ -23,7 +23,8 @@ class ImportFilesTest {
                 .contains(
                         "host='db.example'",
                         "password='it\\'s \\\\ host=\\'/run/postgresql\\''",
-                        "sslmode='require'");
+                        "sslmode='verify-full'",
+                        "sslrootcert='/etc/ssl/certs/ca-certificates.crt'");
     }
 
     @Test
@@ -41,7 +42,7 @@ class ImportFilesTest {
         "host, 'a,/tmp'",
         "port, x",
         "password, ''",
-        "sslmode, verify-full"
+        "sslmode, verify-ca"
     })
     void shouldNameAnInvalidKey(String key, String value) {
         assertThatThrownBy(() -> files(COPY, key, value))
