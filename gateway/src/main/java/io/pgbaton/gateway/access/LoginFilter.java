@@ -1,6 +1,8 @@
 package io.pgbaton.gateway.access;
 
+import io.pgbaton.gateway.GatewayConfig;
 import io.pgbaton.gateway.problem.Problem;
+import io.pgbaton.http.HttpConfig;
 import io.pgbaton.http.TokenCheck;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.smallrye.mutiny.Uni;
@@ -10,6 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.util.Optional;
 import java.util.Set;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
  * Attaches a {@link Login} to every request, or rejects the request. Also handles the console's
@@ -26,8 +29,19 @@ class LoginFilter {
 
     private final TokenLogins tokens;
     private final OidcLogins oidc;
+    private final boolean anonymous;
 
-    LoginFilter(TokenLogins tokens, OidcLogins oidc) {
+    LoginFilter(
+            TokenLogins tokens,
+            OidcLogins oidc,
+            HttpConfig http,
+            GatewayConfig gateway,
+            @ConfigProperty(name = "quarkus.http.host") String host) {
+        this.anonymous =
+                http.tokenFile().isEmpty()
+                        && (gateway.behindTlsProxy()
+                                ? http.anonymous()
+                                : http.allowsAnonymous(host));
         this.tokens = tokens;
         this.oidc = oidc;
     }
@@ -69,7 +83,7 @@ class LoginFilter {
         } else {
             admit(
                     request,
-                    oidc.isEnabled() || tokens.hasSharedToken()
+                    oidc.isEnabled() || !anonymous
                             ? Optional.empty()
                             : Optional.of(Login.ANONYMOUS));
         }

@@ -35,11 +35,6 @@ class TokenLogins {
         this.shared = config.tokenFile().map(Token::new).orElse(null);
     }
 
-    /** Returns whether the shared token is configured. */
-    boolean hasSharedToken() {
-        return shared != null;
-    }
-
     /**
      * Returns the login for an Authorization header; empty if the header has no token of these
      * kinds.

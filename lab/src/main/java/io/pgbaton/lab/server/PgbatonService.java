@@ -76,6 +76,7 @@ public record PgbatonService(
         Map<String, String> all = new TreeMap<>(settings);
         all.put("quarkus.http.host", http().getHostString());
         all.put("quarkus.http.port", Integer.toString(http().getPort()));
+        all.putIfAbsent("pgbaton.http.anonymous", "true");
         all.put("pgbaton.instance", name());
         if (kind == ServiceKind.HEALTH_MONITOR) {
             all.putIfAbsent("pgbaton.vantage", instance);

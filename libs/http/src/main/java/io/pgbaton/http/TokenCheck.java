@@ -1,6 +1,7 @@
 package io.pgbaton.http;
 
 import io.pgbaton.connect.http.Token;
+import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -9,11 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Set;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requires the token on HTTP requests, if one is configured. Programs send it as a bearer token.
- * Browsers prompt for it and send it as the password of basic authentication.
+ * Requires the token on HTTP requests, and refuses to serve other hosts without one. Programs send
+ * it as a bearer token. Browsers prompt for it and send it as the password of basic authentication.
  */
 @ApplicationScoped
 public class TokenCheck {
@@ -28,7 +30,15 @@ public class TokenCheck {
     private static final String BEARER = "Bearer ";
     private static final String BASIC = "Basic ";
 
-    void register(@Observes Filters filters, HttpConfig config) {
+    void register(
+            @Observes Filters filters,
+            HttpConfig config,
+            @ConfigProperty(name = "quarkus.http.host") String host) {
+        if (config.tokenFile().isEmpty() && !config.allowsAnonymous(host)) {
+            throw new ConfigurationException(
+                    "the service would answer other hosts at %s without a login; give all services the same pgbaton.http.token-file, or set pgbaton.http.anonymous=true (docs/install/security.md)"
+                            .formatted(host));
+        }
         config.tokenFile()
                 .map(Token::new)
                 .ifPresent(token ->

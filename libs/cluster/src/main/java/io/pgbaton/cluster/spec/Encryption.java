@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record Encryption(
         Mode mode, @Nullable Path rootCert, @Nullable Path cert, @Nullable Path key) {
 
-    /** The default: connections are encrypted only if the server requires it. */
+    /** Connections are encrypted only if the server requires it. */
     public static final Encryption IF_REQUIRED = new Encryption(Mode.ALLOW, null, null, null);
 
     /** libpq's {@code sslmode}. */
