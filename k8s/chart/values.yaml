@@ -10,8 +10,8 @@ images:
   # The names of Secrets with registry credentials. They must also exist in each cluster's namespace.
   pullSecrets: []
 
-# The namespaces that may have BatonClusters. They must exist. Default: all, which lets the operator read every Secret and run pods anywhere.
-namespaces: []
+# The namespaces that may have BatonClusters. They must exist. [] allows all, which lets the operator read every Secret and run pods anywhere.
+namespaces: [default]
 
 # These three apply to the control plane's pods. A BatonCluster has its own nodeSelector and tolerations.
 nodeSelector: {}
@@ -34,7 +34,7 @@ coordinator:
   env: {}
   resources:
     requests: { cpu: 100m, memory: 192Mi }
-    # The limit also covers the commands of a major upgrade, which administrators run in this pod.
+    # The limit also covers the pgbaton commands that administrators run in this pod.
     limits: { memory: 768Mi }
 
 monitor:

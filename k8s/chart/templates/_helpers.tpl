@@ -116,7 +116,7 @@ volumeMounts:
 {{- end }}
 {{- end }}
 
-{{/* The volumes of a shared service. Takes the root context and the name of the Secret with its passwords. */}}
+{{/* The volumes of a shared service. Takes the root context, and the names of the Secrets with its certificate and its passwords. */}}
 {{- define "pgbaton.serviceVolumes" -}}
 - name: secrets
   secret: { secretName: {{ last . }}, defaultMode: 256, optional: true }
@@ -124,7 +124,7 @@ volumeMounts:
   projected:
     defaultMode: 256
     sources:
-      - secret: { name: pgbaton-services }
+      - secret: { name: {{ index . 1 }} }
       - secret: { name: pgbaton-token }
 - name: tmp
   emptyDir: {}

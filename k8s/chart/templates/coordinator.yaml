@@ -37,4 +37,4 @@ spec:
         {{- $own := dict "PGBATON_OPERATOR_PODS" "true" "PGBATON_ADVERTISED_ADDRESS" "$(POD_IP):8082" }}
         - {{ include "pgbaton.service" (dict "root" . "name" "failover-coordinator" "port" 8082 "own" $own "values" .Values.coordinator) | indent 10 | trim }}
       volumes:
-        {{- include "pgbaton.serviceVolumes" (list . "pgbaton-control-passwords") | nindent 8 }}
+        {{- include "pgbaton.serviceVolumes" (list . "pgbaton-services" "pgbaton-control-passwords") | nindent 8 }}

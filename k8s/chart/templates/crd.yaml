@@ -116,7 +116,7 @@ spec:
                   default: {}
                   additionalProperties: { x-kubernetes-preserve-unknown-fields: true }
                 pgHba:
-                  description: Lines of pg_hba.conf for your roles, such as "hostssl orders reporting 10.0.0.0/8 scram-sha-256". They precede the default, which allows every declared role with TLS and a password.
+                  description: Lines of pg_hba.conf for your roles, such as "hostssl orders reporting 10.0.0.0/8 scram-sha-256". The pools apply them too. They precede the default, which allows every declared role with TLS and a password.
                   type: array
                   default: []
                   maxItems: 200

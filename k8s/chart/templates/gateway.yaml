@@ -30,4 +30,4 @@ spec:
         # The memory limit also covers the pgbaton commands that administrators run in this pod.
         - {{ include "pgbaton.service" (dict "root" . "name" "gateway" "port" 8080 "own" dict "values" .Values.gateway) | indent 10 | trim }}
       volumes:
-        {{- include "pgbaton.serviceVolumes" (list . "pgbaton-receivers") | nindent 8 }}
+        {{- include "pgbaton.serviceVolumes" (list . "pgbaton-gateway" "pgbaton-receivers") | nindent 8 }}

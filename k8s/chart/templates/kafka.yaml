@@ -38,7 +38,7 @@ spec:
           env:
             - { name: KAFKA_ADVERTISED, value: "kafka-broker:9092" }
             # The clusters' pods have certificates of the same CA, but must not publish observations that could cause a failover.
-            - { name: KAFKA_USERS, value: "User:CN=pgbaton-services;User:CN=pgbaton-kafka" }
+            - { name: KAFKA_USERS, value: "User:CN=pgbaton-services;User:CN=pgbaton-gateway;User:CN=pgbaton-kafka" }
           ports:
             - { name: kafka, containerPort: 9092 }
           readinessProbe:

@@ -45,5 +45,5 @@ spec:
         {{- $own := dict "PGBATON_VANTAGE" $vantage "PGBATON_ADVERTISED_ADDRESS" (printf "health-monitor-%s:8081" $vantage) }}
         - {{ include "pgbaton.service" (dict "root" $ "name" "health-monitor" "port" 8081 "own" $own "values" $.Values.monitor) | indent 10 | trim }}
       volumes:
-        {{- include "pgbaton.serviceVolumes" (list $ "pgbaton-monitor-passwords") | nindent 8 }}
+        {{- include "pgbaton.serviceVolumes" (list $ "pgbaton-services" "pgbaton-monitor-passwords") | nindent 8 }}
 {{- end }}

@@ -10,8 +10,9 @@ kind: ClusterRole
 metadata:
   name: pgbaton-operator-status
 rules:
-  - { apiGroups: [pgbaton.io], resources: [batonclusters], verbs: [get, list, watch, patch, update] }
-  - { apiGroups: [pgbaton.io], resources: [batonclusters/status, batonclusters/finalizers], verbs: [get, patch, update] }
+  - { apiGroups: [pgbaton.io], resources: [batonclusters], verbs: [get, list, watch, patch] }
+  - { apiGroups: [pgbaton.io], resources: [batonclusters/status], verbs: [patch] }
+  - { apiGroups: [pgbaton.io], resources: [batonclusters/finalizers], verbs: [update] }
   - { apiGroups: [""], resources: [pods, nodes], verbs: [get, list, watch] }
   - { apiGroups: [""], resources: [persistentvolumes], verbs: [get] }
   - { apiGroups: [scheduling.k8s.io], resources: [priorityclasses], verbs: [get] }
@@ -44,6 +45,14 @@ rules:
   - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, create, patch, delete] }
   - { apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [get, create, patch] }
   - { apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], resourceNames: [pgbaton-coordinator], verbs: [bind] }
+{{- /* An upgrade from an installation for all namespaces must not take the operator away from a cluster. */}}
+{{- if and .Values.namespaces (lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "pgbaton-operator") }}
+{{- range (lookup "pgbaton.io/v1alpha1" "BatonCluster" "" "").items }}
+{{- if not (has .metadata.namespace $.Values.namespaces) }}
+{{- fail (printf "BatonCluster %s/%s is outside the value namespaces; list the namespaces of all clusters there, as in --set 'namespaces={%[1]s}'" .metadata.namespace .metadata.name) }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- /* The empty name stands for all namespaces. */}}
 {{- range $namespace := empty .Values.namespaces | ternary (list "") (append (.Values.namespaces | default list) .Release.Namespace | uniq) }}
 ---

@@ -35,6 +35,8 @@ final class ChartRelease {
         helm(
                 "upgrade",
                 "--install",
+                // The tests create their namespaces later.
+                "--set-json=namespaces=[]",
                 "--set=networkPolicies.enabled=true",
                 "--set=networkPolicies.metricsFrom[0].namespaceSelector.matchLabels.kubernetes\\.io/metadata\\.name=monitoring");
         SYSTEM.run("label", "namespace", SYSTEM.namespace(), RESTRICTED);
@@ -57,11 +59,11 @@ final class ChartRelease {
         SYSTEM.run("delete", "namespace", SYSTEM.namespace(), Kubectl.TIMEOUT);
     }
 
-    /** Runs the pgbaton command as an administrator does, in a gateway's pod. */
+    /** Runs the pgbaton command as an administrator does, in a coordinator's pod. */
     static String pgbaton(String... command) {
         return SYSTEM.run(
                 Stream.concat(
-                                Stream.of("exec", "deploy/gateway", "--", "pgbaton"),
+                                Stream.of("exec", "deploy/failover-coordinator", "--", "pgbaton"),
                                 Stream.of(command))
                         .toArray(String[]::new));
     }

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.lab.kubernetes.Clients.Write;
@@ -34,7 +35,7 @@ class ChartUpgradeTest {
             apiVersion: pgbaton.io/v1alpha1
             kind: BatonCluster
             metadata: { name: orders }
-            spec: { database: orders, pools: 1, storage: { size: 1Gi }, resources: { cpu: 250m } }
+            spec: { database: orders, pools: 1, storage: { size: 1Gi }, resources: { cpu: 250m }, pgHba: [host all all 192.0.2.0/24 reject] }
             """;
 
     /** What psql reports when the only pool stops: its last message, EOF, a reset or a refusal. */
@@ -69,8 +70,13 @@ class ChartUpgradeTest {
         Map<String, String> pods = ORDERS.podUids();
         Instant began = Instant.now();
 
+        assertThatThrownBy(() -> ChartRelease.helm("upgrade"))
+                .hasMessageContaining("BatonCluster shop/orders is outside the value namespaces");
+
         // When
-        ChartRelease.helm("upgrade");
+        ChartRelease.helm("upgrade", "--set=namespaces={shop}");
+        ORDERS.awaitCondition("Accepted", "False ConfirmationRequired");
+        ORDERS.kubectl().run("annotate", "batoncluster", "orders", "pgbaton.io/restrict-pools=yes");
         ORDERS.awaitCondition("RestartPending", "True");
         ORDERS.awaitCondition("Healthy", "True");
         assertThat(ORDERS.podUids()).as("the pods after helm upgrade").isEqualTo(pods);

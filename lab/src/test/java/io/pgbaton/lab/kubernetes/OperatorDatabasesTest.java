@@ -3,6 +3,7 @@ package io.pgbaton.lab.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pgbaton.cluster.store.Key;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -134,6 +135,56 @@ abstract class OperatorDatabasesTest {
         }
         // The role has recently used the pool, so the rule would raise the alert not-ready.
         ORDERS.edit("pgHba: []");
+    }
+
+    @Test
+    @Order(3)
+    void shouldApplyAnAddressRuleToThePoolsClients() {
+        // Given
+        String address = SHOP.run("get", "pod", "orders-0", "--output=jsonpath={.status.podIP}");
+        String uri = ORDERS.secret("role-user", "uri");
+
+        // When
+        ORDERS.edit(
+                "pgHba: [host all +pg_read_all_data 0.0.0.1/0 reject, host all user "
+                        + address
+                        + "/32 reject]");
+
+        // Then
+        Kubectl.await(
+                "the pool to reject the address",
+                () ->
+                        SHOP.run(
+                                        "exec",
+                                        "orders-0",
+                                        "--",
+                                        "sh",
+                                        "-c",
+                                        "psql \"$0\" -c select 2>&1 || true",
+                                        uri)
+                                .contains("login rejected"));
+        Kubectl.await(
+                "another address to log in",
+                () -> ORDERS.psql("orders-1", uri, "select 1").equals(List.of("1")));
+        ORDERS.edit("pgHba: []");
+    }
+
+    @Test
+    @Order(3)
+    void shouldLetTheGatewayOperateAClusterButNotChangeItsFile() {
+        // Given
+        String gateway =
+                ChartRelease.SYSTEM.run(
+                        "exec", "deploy/gateway", "--", "cat", "/run/secrets/tls/tls-combined.pem");
+
+        // Then
+        for (String command : List.of("hold --reason test", "release", "switchover --dry-run")) {
+            ChartRelease.SYSTEM.run(
+                    "exec", "deploy/gateway", "--", "sh", "-c", "pgbaton " + command);
+        }
+        assertThatThrownBy(() ->
+                        ChartRelease.etcdctl(gateway, "put " + Key.spec(ORDERS.id()).path() + " x"))
+                .hasMessageContaining("permission denied");
     }
 
     @Test

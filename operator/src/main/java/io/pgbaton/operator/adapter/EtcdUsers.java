@@ -6,6 +6,7 @@ import io.pgbaton.cluster.store.Configurator;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.connect.etcd.EtcdAccounts;
 import io.pgbaton.connect.etcd.EtcdAccounts.Grant;
+import io.pgbaton.operations.access.GatewayAccount;
 import io.pgbaton.operations.audit.AuditKeys;
 import io.pgbaton.operations.pod.PodReport;
 import io.pgbaton.operator.objects.Names;
@@ -21,12 +22,13 @@ public record EtcdUsers(EtcdAccounts accounts) {
      */
     public static final String MEMBERS = "pgbaton-etcd";
 
-    /** The user of the shared services. */
+    /** The user of the coordinators and health-monitors. */
     public static final String SERVICES = "pgbaton-services";
 
     public void ensureControlPlane() {
         accounts.ensureAdministrator(MEMBERS);
         accounts.ensureUser(SERVICES, List.of(writeBelow("/pgbaton/")));
+        GatewayAccount.ensure(accounts);
         accounts.enableAuthentication();
     }
 
@@ -38,6 +40,7 @@ public record EtcdUsers(EtcdAccounts accounts) {
         // Without authentication, a pod's certificate would give it access to all keys.
         ensureControlPlane();
         String cluster = names.cluster();
+        GatewayAccount.allow(accounts, cluster);
         String own = Key.clusterPrefix(cluster);
         // Every client reads the key Key.ROOT to check that etcd has a quorum.
         List<Grant> reads = List.of(new Grant(Key.ROOT, false, false), new Grant(own, true, false));

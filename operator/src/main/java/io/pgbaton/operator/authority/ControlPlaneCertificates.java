@@ -1,5 +1,6 @@
 package io.pgbaton.operator.authority;
 
+import io.pgbaton.operations.access.GatewayAccount;
 import io.pgbaton.operator.adapter.EtcdUsers;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.objects.Installation;
@@ -18,12 +19,14 @@ public record ControlPlaneCertificates(KubernetesObjects objects, Installation i
 
     private static final String ETCD = "pgbaton-etcd";
     private static final String SERVICES = "pgbaton-services";
+    private static final String GATEWAY = "pgbaton-gateway";
     private static final String KAFKA = "pgbaton-kafka";
 
     /** Creates or renews the certificates. */
     void issue(Authority authority, Instant now) {
         Stream<String> members =
                 IntStream.range(0, 9).mapToObj(number -> "etcd-" + number + ".etcd");
+        // Prometheus verifies every service under the name gateway.
         Stream<String> services =
                 Stream.concat(
                         Stream.of("gateway"),
@@ -33,6 +36,8 @@ public record ControlPlaneCertificates(KubernetesObjects objects, Installation i
                         subject(EtcdUsers.MEMBERS, members),
                         SERVICES,
                         subject(EtcdUsers.SERVICES, services),
+                        GATEWAY,
+                        subject(GatewayAccount.USER, Stream.of("gateway")),
                         KAFKA,
                         subject(KAFKA, Stream.of("kafka-broker")))
                 .forEach((name, subject) ->
@@ -55,7 +60,7 @@ public record ControlPlaneCertificates(KubernetesObjects objects, Installation i
 
     /** Returns the CA file of each Secret that exists. */
     List<String> trusted() {
-        return Stream.of(ETCD, SERVICES, KAFKA)
+        return Stream.of(ETCD, SERVICES, GATEWAY, KAFKA)
                 .flatMap(name ->
                         Stream.ofNullable(
                                 objects.secretValues(installation.metadata(name))

@@ -67,6 +67,7 @@ record Provisioning(ControlPlane plane, BatonCluster resource) {
         OwnPasswords own = new OwnPasswords(objects, withoutSides);
         Map<String, String> mounted = own.mounted();
         maintainCredentials(withoutSides, mounted);
+        PoolRulesConsent.require(objects, withoutSides);
         StoredResetDefault.migrate(objects, withoutSides);
 
         RecordedSides recorded = RecordedSides.of(plane, resource).checkedAgainst(plane, volumes);

@@ -3,6 +3,7 @@ package io.pgbaton.operator.objects;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.pgbaton.operator.postgres.HbaRules;
+import io.pgbaton.operator.postgres.PoolRules;
 import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import java.io.IOException;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Builds the ConfigMaps with the servers' configuration files, from those in k8s/base. */
 public final class ConfigFiles {
+
+    /** The name of the file with the access rules, for the nodes and for the pools. */
+    public static final String RULES = "pg_hba.conf";
 
     static final String PGBOUNCER = "pgbouncer";
 
@@ -56,9 +60,8 @@ public final class ConfigFiles {
                         "postgresql.conf",
                         set(settings, "max_slot_wal_keep_size", (quarterOfVolume >> 20) + "MB")
                                 + POD_SETTINGS,
-                        "pg_hba.conf",
-                        HbaRules.file(
-                                base("pg_hba.conf"), blueprint.spec(), blueprint.upgrading())));
+                        RULES,
+                        HbaRules.file(base(RULES), blueprint.spec(), blueprint.upgrading())));
     }
 
     /** Returns the ConfigMap of the pools. */
@@ -67,6 +70,7 @@ public final class ConfigFiles {
         String settings =
                 base("pgbouncer.ini")
                         .replace("/run/pgbouncer/databases.ini", blueprint.names().fragment());
+        settings = set(settings, "auth_type", "hba\nauth_hba_file = /etc/pgbaton/" + RULES);
         settings = set(settings, "admin_users", Roles.POOL_ADMIN);
         settings = set(settings, "pool_mode", wanted.poolMode());
         settings = set(settings, "default_pool_size", wanted.poolSize());
@@ -77,7 +81,9 @@ public final class ConfigFiles {
         }
         settings += "max_db_connections = " + wanted.maxDatabaseConnections() + "\n";
         return configMap(
-                blueprint, blueprint.names().object(PGBOUNCER), Map.of("pgbouncer.ini", settings));
+                blueprint,
+                blueprint.names().object(PGBOUNCER),
+                Map.of("pgbouncer.ini", settings, RULES, PoolRules.file(blueprint.spec())));
     }
 
     private static String set(String file, String name, Object value) {

@@ -10,7 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The roles of a resource, including the role app, which every cluster has, and that of the
@@ -107,13 +109,29 @@ public record DeclaredRoles(List<Role> all) {
         return all.stream().filter(role -> role.name().equals(owner)).findAny().orElseThrow();
     }
 
+    /** Returns the names that a role matches as {@code +name} in pg_hba.conf, including its own. */
+    Set<String> membershipsOf(Role role) {
+        Set<String> names =
+                new TreeSet<>(
+                        groupsOf(
+                                role,
+                                all.stream().collect(Collectors.toMap(Role::name, one -> one))));
+        names.add(role.name());
+        if (names.contains("pg_monitor")) {
+            names.addAll(
+                    List.of("pg_read_all_settings", "pg_read_all_stats", "pg_stat_scan_tables"));
+        }
+        return names;
+    }
+
     /** Returns the roles of which a role is a direct or indirect member. */
     private static Set<String> groupsOf(Role role, Map<String, Role> roles) {
         Set<String> groups = new HashSet<>();
         Deque<String> pending = new ArrayDeque<>(role.memberOf());
         while (!pending.isEmpty()) {
-            Role group = roles.get(pending.pop());
-            if (group != null && groups.add(group.name())) {
+            String name = pending.pop();
+            Role group = roles.get(name);
+            if (groups.add(name) && group != null) {
                 pending.addAll(group.memberOf());
             }
         }

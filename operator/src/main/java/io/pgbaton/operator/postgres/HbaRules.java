@@ -26,6 +26,25 @@ public final class HbaRules {
     /** The database that k8s/images/pgbaton-import fills, and renames at the end. */
     public static final String IMPORT_DATABASE = "pgbaton_import";
 
+    /** A line of {@code spec.pgHba}. */
+    record Rule(
+            String type,
+            List<String> databases,
+            List<String> users,
+            String address,
+            String method) {
+
+        String line() {
+            return String.join(
+                    " ",
+                    type,
+                    String.join(",", databases),
+                    String.join(",", users),
+                    address,
+                    method);
+        }
+    }
+
     private HbaRules() {}
 
     /**
@@ -59,19 +78,35 @@ public final class HbaRules {
         }
         // A member of pg_write_all_data could change pgbaton's tables in this database.
         lines.add("host postgres " + exceptSuperusers(roles) + " all reject");
-        for (String rule : spec.pgHba()) {
-            List<String> fields = List.of(rule.strip().split("\\h+", -1));
-            Optional<String> problem = problem(fields);
-            if (problem.isPresent()) {
-                throw NotAccepted.invalid("spec.pgHba", "\"" + rule + "\": " + problem.get());
-            }
-            lines.add(String.join(" ", fields));
-        }
+        parse(spec).forEach(rule -> lines.add(rule.line()));
         roles.logins().stream()
                 .filter(role -> !role.name().equals(Roles.EXPORTER))
                 .forEach(
                         role -> lines.add("hostssl all \"" + role.name() + "\" all scram-sha-256"));
         return String.join("\n", lines) + "\n";
+    }
+
+    /**
+     * Returns the resource's rules.
+     *
+     * @throws NotAccepted if a rule is invalid
+     */
+    static List<Rule> parse(BatonClusterSpec spec) {
+        return spec.pgHba().stream().map(HbaRules::parse).toList();
+    }
+
+    private static Rule parse(String rule) {
+        List<String> fields = List.of(rule.strip().split("\\h+", -1));
+        Optional<String> problem = problem(fields);
+        if (problem.isPresent()) {
+            throw NotAccepted.invalid("spec.pgHba", "\"" + rule + "\": " + problem.get());
+        }
+        return new Rule(
+                fields.get(0),
+                List.of(fields.get(1).split(",")),
+                List.of(fields.get(2).split(",")),
+                fields.get(3),
+                fields.get(4));
     }
 
     private static String exceptSuperusers(DeclaredRoles roles) {

@@ -39,7 +39,8 @@ class ConnectionOptionsTest {
                                 Path.of("/tls/ca.crt"),
                                 Path.of("/tls/c.crt"),
                                 Path.of("/tls/c.key")));
-        assertThat(spec.credentials().monitor().encryption()).isEqualTo(Encryption.IF_REQUIRED);
+        assertThat(spec.credentials().monitor().encryption().mode())
+                .isEqualTo(Encryption.Mode.PREFER);
     }
 
     @Test

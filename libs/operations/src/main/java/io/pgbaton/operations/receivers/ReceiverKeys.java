@@ -8,7 +8,8 @@ import io.pgbaton.cluster.store.StoredSpec;
 /** The etcd keys of alert receivers, all below {@code /pgbaton/v1/receivers/}. */
 public final class ReceiverKeys {
 
-    private static final String ROOT = Key.ROOT + "receivers/";
+    /** The prefix of all these keys. */
+    public static final String ROOT = Key.ROOT + "receivers/";
 
     private ReceiverKeys() {}
 
