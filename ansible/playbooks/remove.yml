@@ -68,6 +68,7 @@
         - /etc/systemd/system/pgbaton-pool-rules.service.d
         - /etc/systemd/system/pgbaton-keys.service
         - /etc/systemd/system/pgbaton-keys.timer
+        - /etc/pgbaton/gateway-tls
         - /etc/pgbaton/secrets
         - /etc/pgbaton/pgbaton.env
         - /etc/pgbaton/cluster.yaml

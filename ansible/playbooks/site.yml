@@ -39,14 +39,15 @@
     - name: Print the connection strings for clients
       vars:
         site_login: "postgresql://{{ 'USER' if pgbaton_take_over else pgbaton_owner }}:PASSWORD@"
+        site_tls: "sslmode={{ 'require' if pgbaton_tls else 'prefer' }}"
         site_pools: "{{ pgbaton_local_hosts | map('extract', hostvars, 'pgbaton_host_address') | map('regex_replace', '$', ':6432') }}"
         site_nodes: "{{ groups['pgbaton'] | map('extract', hostvars, 'pgbaton_host_address') | map('regex_replace', '$', ':5432') }}"
       ansible.builtin.debug:
         msg:
-          - "For applications: {{ site_login }}{{ site_pools | join(',') }}/{{ pgbaton_database }}"
+          - "For applications: {{ site_login }}{{ site_pools | join(',') }}/{{ pgbaton_database }}?{{ site_tls }}"
           - >-
             For migrations, dumps, advisory locks and LISTEN:
-            {{ site_login }}{{ site_nodes | join(',') }}/{{ pgbaton_database }}?target_session_attrs=read-write&connect_timeout=3
+            {{ site_login }}{{ site_nodes | join(',') }}/{{ pgbaton_database }}?{{ site_tls }}&target_session_attrs=read-write&connect_timeout=3
           - >-
             {{ 'Use your existing users and passwords.' if pgbaton_take_over else 'PASSWORD is the entry owner in ' ~ pgbaton_secrets_file }}
       when: inventory_hostname == pgbaton_local_hosts | select('in', ansible_play_hosts) | first

@@ -132,6 +132,10 @@ case_access() {
         fail "the second connection string does not give a session"
     sql "set search_path = ''"
     sql 'table written'
+    step "connecting without TLS"
+    is_refused 'SSL required' "$pool sslmode=disable" app "$password" || fail "the pool admitted a client without TLS"
+    ! pgbaton hosts run psql --command=select "${direct/PASSWORD/$password}&sslmode=disable" >"$log" 2>&1 && grep -q 'no encryption' "$log" ||
+        fail "PostgreSQL admitted a client without TLS"
     step "logging in with a new role and a changed password, at a pool whose PostgreSQL is stopped"
     pgbaton hosts sh db3 systemctl stop postgresql@17-main
     as_superuser "create role staff; create role reader login password 'r' in role staff; alter role app password 'changed'; alter role postgres password 'p'"
@@ -148,6 +152,42 @@ case_access() {
     pgbaton hosts sh db1 sh -ec "sed -i '1i host all app .example.com reject' $rules; systemctl reload postgresql@17-main"
     await "the pool rejects the role everywhere" is_refused rejected $pool app changed
     pgbaton hosts sh db3 journalctl --unit=pgbaton-pool-rules | grep 'cannot express the address .example.com' >"$log" || fail "the rule was not reported"
+}
+
+# as_gateway SCRIPT: runs a script on db1 with the user, the groups and the files of the gateway.
+as_gateway() {
+    # shellcheck disable=SC2016 # expands on the host
+    pgbaton hosts sh db1 sh -ec '
+        pid=$(systemctl show --property=MainPID --value pgbaton@gateway)
+        ids() { sed -n "s/^$1:\s*//p" /proc/$pid/status | xargs | tr " " ,; }
+        nsenter --target=$pid --mount setpriv --reuid="$(ids Uid | cut -d, -f1)" --regid="$(ids Gid | cut -d, -f1)" --groups="$(ids Groups)" sh -ec "$0"' "$1"
+}
+
+# gateway_fails WORDS SCRIPT
+gateway_fails() { ! as_gateway "$2" >"$log" 2>&1 && grep -qi "$1" "$log" || fail "the gateway could run, or was refused for another reason: $2"; }
+
+# Has the parts that the other cases leave out.
+case_exposed() {
+    local few='{"pgbaton_haproxy": true, "pgbaton_clients": ["10.77.0.1/32"]}' tls=/etc/pgbaton/tls
+    local etcdctl="etcdctl --endpoints=https://127.0.0.1:2379 --cacert=$tls/authority.crt --cert=$tls/host.crt --key=$tls/host.key"
+    make_cluster
+    step "using the gateway's key"
+    as_gateway 'pgbaton hold --reason test; pgbaton release; pgbaton status' >"$log" 2>&1 || fail "the gateway cannot operate the cluster"
+    gateway_fails 'permission denied' "$etcdctl put /pgbaton/v1/clusters/main/spec x"
+    gateway_fails 'permission denied' 'cat /var/lib/pgbaton/.ssh/id_ed25519'
+    gateway_fails 'permission denied' 'cat /etc/pgbaton/secrets/control'
+    gateway_fails 'access denied' "pgbackrest --no-config --log-level-file=off --repo1-host=10.77.0.12 --repo1-host-type=tls --repo1-host-ca-file=$tls/authority.crt \
+        --repo1-host-cert-file=$tls/host.crt --repo1-host-key-file=$tls/host.key repo-ls"
+    gateway_fails 'bad certificate' "${etcdctl/2379/2380} --command-timeout=2s member list"
+    step "connecting through HAProxy and the shared address"
+    await "HAProxy routes writes" client 5000 psql --command=select
+    await "HAProxy routes reads" pgbaton hosts run env "PGPASSWORD=$password" psql --command=select 'host=10.77.0.11 port=5001 dbname=app user=app'
+    await "a host has the shared address" login 10.77.0.10 app "$password"
+    pgbaton hosts sh db2 sh -ec "ip address add 10.77.0.99/32 dev lo; ip route add 10.77.0.11/32 dev \$(ls /sys/class/net | grep -v lo) src 10.77.0.99
+        ! psql --command=select 'host=10.77.0.11 port=5000 user=app password=$password' 2>/tmp/refusal || exit; cat /tmp/refusal; ip route del 10.77.0.11/32" >"$log" 2>&1 &&
+        grep -q 'server closed the connection' "$log" || fail "HAProxy admitted an address outside pgbaton_clients"
+    step "powering off the primary's host while a client writes"
+    lose_primary_under_load
 }
 
 case_upkeep() {
@@ -244,7 +284,7 @@ case_streaming() {
 }
 
 take_over() {
-    local number
+    local number port
     step "creating an existing cluster (failover manager: ${1/nobody/none})"
     for number in 1 2 3; do
         pgbaton hosts sh "db$number" sh -s "$number" "$1" <"$here/lab/scripts/their-host.sh" >"$log" 2>&1 || fail "db$number could not be set up as a node"
@@ -252,10 +292,18 @@ take_over() {
     password=theirs
     pgbaton hosts sh db1 su postgres -c "psql -qc \"create role app login password '$password'\" && createdb --owner=app app"
     client 5432 psql --quiet --command='create table written (id bigserial primary key, at timestamptz default now())'
+    pgbaton hosts sh db1 cat /etc/ssl/certs/ssl-cert-snakeoil.pem >"$hosts/theirs.crt"
     begin_load 5432
     step "taking over the cluster with pgbaton while clients write"
     playbook site --extra-vars '{"pgbaton_take_over": true}'
     end_load
+    step "checking that the certificate and the access rules are kept"
+    for port in 5432 6432; do
+        pgbaton hosts run env "PGPASSWORD=$password" psql --command=select "host=10.77.0.11 port=$port user=app sslmode=verify-ca sslrootcert=$hosts/theirs.crt" \
+            >"$log" 2>&1 || fail "port $port has another certificate"
+    done
+    login '10.77.0.11 sslmode=disable' app "$password" >"$log" 2>&1 || fail "a client without TLS is locked out"
+    ! pgbaton hosts sh db1 grep samenet /etc/postgresql/17/main/pg_hba_clients.conf >"$log" || fail "the takeover admits further addresses"
     begin_load 6432
     step "applying settings with a rolling restart while clients write"
     pgbaton hosts sh db2 pgbaton restart --author hosts-test

@@ -30,6 +30,16 @@
     name: etcd-client
     install_recommends: false
 
+# A host with a new name needs its user before it can join.
+- name: Create etcd's users for new hosts
+  ansible.builtin.include_tasks: users.yml
+  vars:
+    etcd_may_be_down: true
+    etcd_checked: "{{ pgbaton_etcd_hosts | map('extract', hostvars) | selectattr('etcd_data', 'defined') }}"
+  when:
+    - etcd_checked | rejectattr('etcd_data.stat.exists') | length > 0
+    - "[inventory_hostname] == (etcd_checked | selectattr('etcd_data.stat.exists') | map(attribute='inventory_hostname'))[:1]"
+
 # The hosts join one at a time, because a member that has been added but not started counts toward the quorum.
 - name: Replace the etcd members of lost hosts
   ansible.builtin.include_tasks: join.yml

@@ -4,6 +4,13 @@
     name: haproxy
     install_recommends: false
 
+- name: List the host's networks, which samenet refers to
+  ansible.builtin.command:
+    argv: [sh, -c, "ip -oneline address show scope global -temporary | awk '{ print $4 }'"]
+  register: haproxy_interfaces
+  changed_when: false
+  check_mode: false
+
 - name: Configure HAProxy
   ansible.builtin.include_role:
     name: pgbaton.cluster.written

@@ -3,6 +3,11 @@
   ansible.builtin.include_role:
     name: pgbaton.cluster.firewall
 
+- name: Let Patroni use etcd
+  ansible.builtin.include_role:
+    name: pgbaton.cluster.etcd
+    tasks_from: open
+
 # An agent that starts replaces pg_hba.conf with the list in its configuration.
 - name: Update Patroni's configuration
   ansible.builtin.include_role:

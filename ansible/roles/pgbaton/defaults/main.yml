@@ -9,9 +9,10 @@ pgbaton_owner: app
 pgbaton_secrets_file: "{{ inventory_dir }}/pgbaton-secrets.yml"
 pgbaton_apt_sources: []
 pgbaton_packages: ""
-pgbaton_clients: [samenet]
+pgbaton_clients: "{{ [] if pgbaton_take_over else ['samenet'] }}"
 pgbaton_restrict_pools: false
 pgbaton_tls: true
+pgbaton_require_tls: "{{ pgbaton_tls and not pgbaton_take_over }}"
 pgbaton_take_over: false
 # Ansible validates these variables before the role has set pgbaton_local_hosts.
 pgbaton_etcd_hosts: "{{ (pgbaton_local_hosts | default([]))[:3] }}"

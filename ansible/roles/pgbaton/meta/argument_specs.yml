@@ -47,12 +47,13 @@ argument_specs:
         type: str
         default: ""
       pgbaton_clients:
-        description: The addresses that may connect to PostgreSQL and PgBouncer, in the syntax of pg_hba.conf.
+        description: >-
+          The addresses that may connect to PostgreSQL, PgBouncer and HAProxy, in the syntax of pg_hba.conf. By default samenet, but
+          after a takeover only those that the cluster's own rules admit.
         type: list
         elements: str
-        default: [samenet]
       pgbaton_restrict_pools:
-        description: Confirms once that the pools of an installation before 0.8.0 may restart, and then apply pg_hba.conf.
+        description: Confirms once that the pools of an installation before 0.8.0 may restart, apply pg_hba.conf and require TLS.
         type: bool
         default: false
       pgbaton_take_over:
@@ -63,10 +64,12 @@ argument_specs:
         default: false
       pgbaton_tls:
         description: >-
-          Whether all components use TLS, with certificates from the cluster's own certificate authority (CA). TLS is optional
-          for clients.
+          Whether all components use TLS, with certificates from the cluster's own certificate authority (CA).
         type: bool
         default: true
+      pgbaton_require_tls:
+        description: Whether clients must use TLS. By default they must, unless pgbaton_tls is false or the cluster was taken over.
+        type: bool
       pgbaton_etcd_hosts:
         description: >-
           The hosts that run an etcd member, by default the first three of the site. A lost host can be replaced by a new one with the same

@@ -1,93 +1,41 @@
 ---
-# Each host generates its own private key, which never leaves it. The Ansible control node signs the certificate.
 - name: Install the packages needed for TLS
   ansible.builtin.apt:
     name: [openssl, ssl-cert]
     install_recommends: false
 
-- name: Create the certificate directory
-  ansible.builtin.file:
-    path: "{{ pgbaton_certificates }}"
-    state: directory
-    mode: "0755"
+# On Debian, servers read private keys through the group ssl-cert. etcd accepts only a certificate for localhost as that of a member.
+- name: Set up the certificates of the host and of its gateway
+  ansible.builtin.include_tasks: certificate.yml
+  loop:
+    - { directory: "{{ pgbaton_certificates }}", name: "{{ inventory_hostname }}", group: ssl-cert, names: "IP:127.0.0.1,DNS:localhost" }
+    - { directory: "{{ pgbaton_gateway_certificates }}", name: pgbaton-gateway, group: pgbaton-gateway, names: "IP:127.0.0.1" }
+  loop_control:
+    loop_var: pgbaton_key
+    label: "{{ pgbaton_key.name }}"
 
-- name: Install the CA certificate
-  ansible.builtin.copy:
-    dest: "{{ pgbaton_certificates }}/authority.crt"
-    content: "{{ pgbaton_secrets.authority | regex_search('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----') }}\n"
-    mode: "0644"
-
-- name: Check whether the host's certificate is valid for another 30 days
+- name: Find the certificate and the key of a server that is taken over
   ansible.builtin.command:
     argv:
-      - openssl
-      - verify
-      - -CAfile
-      - "{{ pgbaton_certificates }}/authority.crt"
-      - -attime
-      - "{{ now(utc=true).timestamp() | int + 30 * 24 * 3600 }}"
-      - "{{ '-verify_ip' if pgbaton_host_address is regex('^[0-9.]+$') else '-verify_hostname' }}"
-      - "{{ pgbaton_host_address }}"
-      - "{{ pgbaton_certificates }}/host.crt"
-  register: pgbaton_certificate_good
+      - sh
+      - -ec
+      - |
+        show() { /usr/lib/postgresql/$0/bin/postgres -C "$1" -c config_file=/etc/postgresql/$0/main/postgresql.conf; }
+        [ -e /var/lib/postgresql/$0/main/PG_VERSION ] || exit 0
+        ssl=$(show ssl)
+        [ "$ssl" = on ] && [ "$(show ssl_cert_file)" != "$1/host.crt" ] || exit 0
+        cd "$(show data_directory)"
+        realpath --no-symlinks "$(show ssl_cert_file)" "$(show ssl_key_file)"
+      - "{{ pgbaton_postgres_version }}"
+      - "{{ pgbaton_certificates }}"
+  register: pgbaton_found_certificate
   changed_when: false
-  failed_when: false
   check_mode: false
+  when: pgbaton_take_over
 
-- name: Create or renew the host's certificate
-  when: pgbaton_certificate_good.rc != 0
-  block:
-    # On Debian, servers read private keys through the group ssl-cert.
-    - name: Generate a private key and a certificate signing request
-      ansible.builtin.command:
-        argv:
-          - sh
-          - -ec
-          - >-
-            umask 077;
-            openssl req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN={{ inventory_hostname }} -keyout host.key.new 2>/dev/null;
-            chgrp ssl-cert host.key.new; chmod 0640 host.key.new
-        chdir: "{{ pgbaton_certificates }}"
-      register: pgbaton_request
-      changed_when: true
-
-    - name: Sign the host's certificate on the control node
-      ansible.builtin.command:
-        argv:
-          - bash
-          - -ec
-          - >-
-            given=$(cat);
-            openssl x509 -req -days 800 -set_serial 0x$(openssl rand -hex 16)
-            -in <(printf %s "$given") -CA <(printf %s "$given") -CAkey <(printf %s "$given")
-            -extfile <(echo "subjectAltName=$1,IP:127.0.0.1,DNS:localhost")
-          - sign
-          - "{{ 'IP' if pgbaton_host_address is regex('^[0-9.]+$') else 'DNS' }}:{{ pgbaton_host_address }}"
-        # Pass the CA's key on standard input, because Ansible puts environment variables on the command line.
-        stdin: "{{ pgbaton_secrets.authority }}\n{{ pgbaton_request.stdout }}"
-      no_log: true
-      delegate_to: localhost
-      become: false
-      register: pgbaton_signed
-      changed_when: true
-
-    - name: Install the signed certificate
-      ansible.builtin.copy:
-        dest: "{{ pgbaton_certificates }}/host.crt"
-        content: "{{ pgbaton_signed.stdout }}\n"
-        mode: "0644"
-
-    # Kafka needs the key and the certificate in one file, host.pem.
-    - name: Install the new private key
-      ansible.builtin.command:
-        argv:
-          - sh
-          - -ec
-          - >-
-            umask 027;
-            cat host.key.new host.crt >host.pem.new;
-            chgrp ssl-cert host.pem.new;
-            mv host.key.new host.key;
-            mv host.pem.new host.pem
-        chdir: "{{ pgbaton_certificates }}"
-      changed_when: true
+# pgbaton does not know the CA of such a certificate, nor its names.
+- name: Record whether the servers keep their own certificates
+  ansible.builtin.set_fact:
+    pgbaton_own_certificate: "{{ pgbaton_found_certificate.stdout_lines | default([]) }}"
+    pgbaton_verifies_servers: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'pgbaton_found_certificate') | map(attribute='stdout', default='') | select | list == [] }}

@@ -19,7 +19,8 @@
     that: not pgbaton_pool_admits_all or pgbaton_restrict_pools | bool
     fail_msg: >-
       PgBouncer admits any address and any role now. It will restart, and then admit only what pg_hba.conf admits, and no superuser.
-      Make pgbaton_clients, which is {{ pgbaton_clients | join(', ') }}, cover all clients of port 6432; these are connected now:
+      {{ 'Clients will need TLS, unless you set pgbaton_require_tls to false.' if pgbaton_require_tls | bool else '' }}
+      Make pgbaton_clients, which is {{ pgbaton_clients | join(', ') or 'empty' }}, cover all clients of port 6432; these are connected now:
       {{ pgbaton_earlier_pool.stdout | regex_findall('(?m)(\S+):\d+ *$') | unique | sort | join(', ') or 'none' }}.
       Follow the steps for 0.8.0 in CHANGELOG.md, and run the playbook once with -e pgbaton_restrict_pools=true.
     quiet: true

@@ -1,6 +1,7 @@
 ---
 pgbaton_packages_new: "{{ query('ansible.builtin.fileglob', pgbaton_packages ~ '/*.deb') }}"
 pgbaton_certificates: /etc/pgbaton/tls
+pgbaton_gateway_certificates: /etc/pgbaton/gateway-tls
 # The password with which PgBouncer looks up those of its clients. It is derived, so that an earlier secrets file needs no new entry.
 pgbaton_auth_password: "{{ ('pgbaton_auth' ~ pgbaton_secrets.authority) | hash('sha256') }}"
 # The systemd units of third-party software on this host.

@@ -17,11 +17,13 @@ postgres_access: |
   {{ type }}  postgres,replication  pgbaton_repl  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  scram-sha-256
   {% endfor %}
   host  all  pgbaton,pgbaton_monitor,pgbaton_repl,pgbaton_auth  all  reject
+# The method md5 also accepts SCRAM, and an existing cluster may have passwords of both kinds.
+postgres_pool_method: "{{ 'md5' if pgbaton_take_over else 'scram-sha-256' }}"
 # The lines of pg_hba.conf for clients. Each PgBouncer must reach the primary too, from any network.
 postgres_client_access: |
   {% for client in pgbaton_clients %}
-  host  all  all  {{ client }}  scram-sha-256
+  {{ 'hostssl' if pgbaton_require_tls | bool else 'host' }}  all  all  {{ client }}  scram-sha-256
   {% endfor %}
   {% for address in groups['pgbaton'] | map('extract', hostvars, 'pgbaton_host_address') %}
-  {{ 'hostssl' if pgbaton_tls else 'host' }}  all  all  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  scram-sha-256
+  {{ 'hostssl' if pgbaton_tls else 'host' }}  all  all  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  {{ postgres_pool_method }}
   {% endfor %}

@@ -52,6 +52,25 @@
     written_notify: Restart pgbaton
   when: pgbaton_tls
 
+# This file replaces the previous one for the gateway, which other networks may reach. pgBackRest rejects its key, and etcd restricts it.
+- name: Give the gateway its own key instead of the host's
+  ansible.builtin.include_role:
+    name: pgbaton.cluster.written
+  vars:
+    written_path: /etc/systemd/system/pgbaton@gateway.service.d/certificates.conf
+    written_text: "# Written by Ansible.\n[Service]\nBindReadOnlyPaths={{ pgbaton_gateway_certificates }}:{{ pgbaton_certificates }}\n"
+    written_notify: Restart pgbaton
+  when: pgbaton_tls
+
+# The first host with pgbaton is one that etcd already knows.
+- name: Create etcd's users
+  ansible.builtin.include_role:
+    name: pgbaton.cluster.etcd
+    tasks_from: users
+  when: inventory_hostname == (services_local | selectattr('pgbaton_there.stat.exists') | list + services_local)[0].inventory_hostname
+  vars:
+    services_local: "{{ pgbaton_local_hosts | select('in', ansible_play_hosts) | map('extract', hostvars) | list }}"
+
 - name: Allow the coordinators to restart PostgreSQL over SSH
   ansible.builtin.include_tasks: restart.yml
   when: pgbaton_engine == 'streaming'

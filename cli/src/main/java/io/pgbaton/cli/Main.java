@@ -15,6 +15,7 @@ import io.pgbaton.cli.help.OptionsCommand;
 import io.pgbaton.cli.history.HistoryCommand;
 import io.pgbaton.cli.hold.HoldCommand;
 import io.pgbaton.cli.hold.ReleaseCommand;
+import io.pgbaton.cli.keys.EtcdUsersCommand;
 import io.pgbaton.cli.keys.KeysCommand;
 import io.pgbaton.cli.migrate.MigrateCommand;
 import io.pgbaton.cli.node.NodeCommand;
@@ -127,6 +128,7 @@ public final class Main {
         commands.put("backup", () -> BackupCommand.withSubcommands(root));
         commands.put("drill", () -> DrillCommand.withSubcommands(root));
         commands.put("restore", () -> new RestoreCommand(root));
+        commands.put("etcd-users", () -> new EtcdUsersCommand(root));
         commands.put("pod-report", () -> new PodReportCommand(root));
         commands.put("pod-restore", () -> new PodRestoreCommand(root));
         commands.put("major-upgrade", () -> MajorUpgradeCommand.withSubcommands(root));

@@ -1,0 +1,54 @@
+package io.pgbaton.cli.keys;
+
+import io.pgbaton.cli.Pgbaton;
+import io.pgbaton.connect.etcd.EtcdAccounts;
+import io.pgbaton.connect.etcd.EtcdStore;
+import io.pgbaton.operations.access.GatewayAccount;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code pgbaton etcd-users}, which the playbook runs. */
+@Command(
+        name = "etcd-users",
+        hidden = true,
+        header = "Create etcd's users for the hosts and the gateways, and enable authentication.",
+        footer = {
+            "# Restrict the gateways of a cluster on three hosts",
+            "pgbaton etcd-users --gateway-of main db1 db2 db3"
+        })
+public final class EtcdUsersCommand implements Callable<Integer> {
+
+    private final Pgbaton root;
+
+    @Option(
+            names = "--gateway-of",
+            required = true,
+            paramLabel = "CLUSTER",
+            description = "Let the gateways operate this cluster.")
+    private String cluster = "";
+
+    @Parameters(
+            paramLabel = "HOST",
+            arity = "1..*",
+            description = "The common name of a certificate that may do everything.")
+    private List<String> hosts = List.of();
+
+    public EtcdUsersCommand(Pgbaton root) {
+        this.root = root;
+    }
+
+    @Override
+    public Integer call() {
+        try (EtcdStore store = (EtcdStore) root.store()) {
+            EtcdAccounts accounts = store.accounts();
+            hosts.forEach(accounts::ensureAdministrator);
+            GatewayAccount.ensure(accounts);
+            GatewayAccount.allow(accounts, cluster);
+            accounts.enableAuthentication();
+        }
+        return 0;
+    }
+}
