@@ -178,7 +178,7 @@ case_exposed() {
     gateway_fails 'permission denied' 'cat /etc/pgbaton/secrets/control'
     gateway_fails 'access denied' "pgbackrest --no-config --log-level-file=off --repo1-host=10.77.0.12 --repo1-host-type=tls --repo1-host-ca-file=$tls/authority.crt \
         --repo1-host-cert-file=$tls/host.crt --repo1-host-key-file=$tls/host.key repo-ls"
-    gateway_fails 'bad certificate' "${etcdctl/2379/2380} --command-timeout=2s member list"
+    gateway_fails 'bad certificate' "echo | openssl s_client -quiet -connect 10.77.0.11:2380 -cert $tls/host.crt -key $tls/host.key"
     step "connecting through HAProxy and the shared address"
     await "HAProxy routes writes" client 5000 psql --command=select
     await "HAProxy routes reads" pgbaton hosts run env "PGPASSWORD=$password" psql --command=select 'host=10.77.0.11 port=5001 dbname=app user=app'
