@@ -2,6 +2,7 @@ package io.pgbaton.lab.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,6 +24,7 @@ import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.cluster.LabEvents;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.server.Certificates;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets;
@@ -68,7 +70,39 @@ class TlsIT {
 
     @Test
     void shouldUseTlsIfTheServerRequiresIt() {
-        assertThatCode(() -> dial(Encryption.IF_REQUIRED)).doesNotThrowAnyException();
+        assertThatCode(() -> dial(new Encryption(Mode.ALLOW, null, null, null)))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldConnectByDefaultToAServerThatRejectsTls() {
+        // Given
+        String rules =
+                CLUSTER.lab().run().of(standby().name()).resolve("data/pg_hba.conf").toString();
+        Commands.run(
+                "sed",
+                "-i.before",
+                "-e",
+                "1i hostssl all all all reject",
+                "-e",
+                "1i hostnossl all all all scram-sha-256",
+                rules);
+        standby().asSuperuser("select pg_reload_conf()");
+
+        // Then
+        try {
+            Await.until(
+                    "the new rules",
+                    TIMEOUT,
+                    () ->
+                            catchThrowable(() ->
+                                    dial(new Encryption(Mode.REQUIRE, null, null, null)))
+                                    != null);
+            assertThatCode(() -> dial(Encryption.DEFAULT)).doesNotThrowAnyException();
+        } finally {
+            Commands.run("mv", rules + ".before", rules);
+            standby().asSuperuser("select pg_reload_conf()");
+        }
     }
 
     @Test

@@ -31,7 +31,10 @@ class ArchiveTakeoverTest {
         }
 
         // Then
-        assertThat(waits).containsExactly(Duration.ofSeconds(50), ArchiveTakeover.QUIET_PERIOD);
+        assertThat(waits)
+                .containsExactly(
+                        ArchiveTakeover.QUIET_PERIOD.minusSeconds(100),
+                        ArchiveTakeover.QUIET_PERIOD);
     }
 
     @Test

@@ -141,7 +141,7 @@ public record ClusterSpec(
 
         /** Creates a role whose connections are encrypted only if the server requires it. */
         public Role(String user, Path passwordFile) {
-            this(user, passwordFile, Encryption.IF_REQUIRED);
+            this(user, passwordFile, Encryption.DEFAULT);
         }
     }
 

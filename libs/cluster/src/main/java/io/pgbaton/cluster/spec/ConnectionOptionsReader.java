@@ -58,7 +58,7 @@ final class ConnectionOptionsReader {
     /** Reads the TLS options of a role that pgbaton's services log in with. */
     static Encryption encryption(Section role) {
         Section options = role.optionalSection(KEY);
-        Mode mode = options.optional("sslmode", Mode.PREFER, MODE);
+        Mode mode = options.optional("sslmode", Encryption.DEFAULT.mode(), MODE);
         Path rootCert = options.optionalFile("sslrootcert");
         Path cert = options.optionalFile("sslcert");
         Path key = options.optionalFile("sslkey");

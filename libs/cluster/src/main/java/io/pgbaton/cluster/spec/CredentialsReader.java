@@ -49,7 +49,7 @@ final class CredentialsReader {
      * TLS options.
      */
     static ClusterSpec.Role role(Section section) {
-        return role(section, Encryption.IF_REQUIRED);
+        return role(section, Encryption.DEFAULT);
     }
 
     private static ClusterSpec.Role role(Section section, Encryption encryption) {

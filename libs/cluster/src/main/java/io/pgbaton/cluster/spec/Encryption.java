@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public record Encryption(
         Mode mode, @Nullable Path rootCert, @Nullable Path cert, @Nullable Path key) {
 
-    /** Connections are encrypted only if the server requires it. */
-    public static final Encryption IF_REQUIRED = new Encryption(Mode.ALLOW, null, null, null);
+    /** As in libpq, connections are encrypted if the server allows it. */
+    public static final Encryption DEFAULT = new Encryption(Mode.PREFER, null, null, null);
 
     /** libpq's {@code sslmode}. */
     public enum Mode {

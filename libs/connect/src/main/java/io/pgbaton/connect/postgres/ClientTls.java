@@ -25,7 +25,7 @@ final class ClientTls {
     /**
      * Reads the role's certificate and key files.
      *
-     * @param demanded whether this server accepts only encrypted connections
+     * @param demanded whether this attempt uses TLS, if the mode leaves a choice
      */
     ClientTls(Encryption encryption, boolean demanded) throws NodeException {
         this.mode = mode(encryption, demanded);
@@ -45,14 +45,14 @@ final class ClientTls {
     }
 
     /**
-     * Maps {@code sslmode} to the client's mode. For {@code allow}, the dialer itself tries both
-     * without and with TLS.
+     * Maps {@code sslmode} to the client's mode. For {@code allow} and {@code prefer}, the dialer
+     * itself tries both without and with TLS.
      */
     private static SslMode mode(Encryption encryption, boolean demanded) {
         return switch (encryption.mode()) {
             case DISABLE -> SslMode.DISABLE;
             case ALLOW -> demanded ? SslMode.REQUIRE : SslMode.DISABLE;
-            case PREFER -> SslMode.PREFER;
+            case PREFER -> demanded ? SslMode.PREFER : SslMode.DISABLE;
             case REQUIRE -> encryption.verifies() ? SslMode.VERIFY_CA : SslMode.REQUIRE;
             case VERIFY_CA -> SslMode.VERIFY_CA;
             case VERIFY_FULL -> SslMode.VERIFY_FULL;

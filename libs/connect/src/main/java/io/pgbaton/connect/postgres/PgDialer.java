@@ -94,6 +94,9 @@ public final class PgDialer implements NodeDialer {
     @Override
     public Session connect(NodeAddress address, Login login, Duration timeout)
             throws NodeException {
+        if (login.role().encryption().mode() == Encryption.Mode.PREFER) {
+            return preferringTls(address, login, timeout);
+        }
         if (login.role().encryption().mode() != Encryption.Mode.ALLOW) {
             return connect(address, login, timeout, true);
         }
@@ -110,6 +113,24 @@ public final class PgDialer implements NodeDialer {
                 throw e;
             }
             return encrypted(address, login, timeout, e);
+        }
+    }
+
+    /** Like libpq, tries again without TLS if pg_hba.conf rejects the login. */
+    private Session preferringTls(NodeAddress address, Login login, Duration timeout)
+            throws NodeException {
+        try {
+            return connect(address, login, timeout, true);
+        } catch (NodeException refused) {
+            if (!suggestsOtherTlsMode(refused)) {
+                throw refused;
+            }
+            try {
+                return connect(address, login, timeout, false);
+            } catch (NodeException e) {
+                refused.addSuppressed(e);
+                throw refused;
+            }
         }
     }
 

@@ -145,9 +145,12 @@ class StoredKeysTest {
         // When
         ClusterSpec spec = DeclaredFile.of(etcd, expected.name()).read().orElseThrow();
 
-        // Then: only the defaults of new keys are added.
+        // Then: only the defaults of new keys are added, and TLS is tried first instead of second.
         assertThat(expected.differences(SpecValues.of(spec).toString()))
-                .allMatch(difference -> difference.contains(": absent -> "));
+                .allMatch(difference ->
+                        difference.contains(": absent -> ")
+                                || difference.endsWith(
+                                        "/encryption/mode: \"allow\" -> \"prefer\""));
     }
 
     /** Version 0.1.0 replaced {@code spec}, and left a later version's {@code file} in place. */

@@ -128,9 +128,11 @@ class SchemaChangesTest {
         assertThat(RowComparison.differences(Map.of("orders", List.of(other, moving))))
                 .containsExactly(new Difference(Kind.OTHER_ROWS, "rows of public.bill in orders"));
         assertThat(RowComparison.differences(Map.of("orders", List.of(moving, unseen))))
-                .containsExactly(
-                        new Difference(Kind.UNPROVEN, "rows of public.busy in orders"),
-                        new Difference(Kind.UNPROVEN, "rows of public.large in orders"));
+                .containsExactly(new Difference(Kind.UNPROVEN, "rows of public.large in orders"));
+        assertThat(
+                        RowComparison.differences(
+                                Map.of("orders", List.of(moving), "wiki", List.of(moving))))
+                .hasSize(2);
     }
 
     @Test
