@@ -65,6 +65,7 @@ final class ChangeConsumers implements AutoCloseable {
                         slot.name=debezium
                         slot.failover=true
                         lsn.flush.mode=connector_and_driver
+                        heartbeat.interval.ms=10000
                         publication.name=changes
                         publication.autocreate.mode=disabled
                         snapshot.mode=no_data
