@@ -18,6 +18,7 @@
 #include "replication/origin.h"
 #include "replication/syncrep.h"
 #include "replication/walreceiver.h"
+#include "replication/worker_internal.h"
 #include "tcop/pquery.h"
 #include "tcop/utility.h"
 #include "utils/guc.h"
@@ -109,12 +110,22 @@ static void wait_for_standbys(void)
     CHECK_FOR_INTERRUPTS();
 }
 
+/*
+ * The inactive side of a major upgrade is fenced by a rule that no standby can satisfy. Its
+ * standbys are awaited once, before it becomes active.
+ */
+static bool feeds_inactive_side(void)
+{
+    return MySubscription != nullptr && (strcmp(MySubscription->name, "pgbaton_upgrade") == 0 ||
+                                         strcmp(MySubscription->name, "pgbaton_back") == 0);
+}
+
 /* Delays a subscription's feedback, which confirms the commits that this server has flushed. */
 static void guard_feedback(WalReceiverConn *connection, const char *message, int length)
 {
     static bool origin_flushed;
 
-    if (IsLogicalWorker()) {
+    if (IsLogicalWorker() && !feeds_inactive_side()) {
         /* A new worker also confirms its predecessor's commits, even if they are not flushed. */
         if (!origin_flushed)
             replorigin_session_get_progress(true);
