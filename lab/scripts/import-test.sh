@@ -222,12 +222,18 @@ case_view_that_fails_before_the_writers_stop() {
 }
 
 case_collation() {
-    local words="select string_agg(word, '' order by word), upper('é') from unnest('{a, B, c}'::text[]) word" locale
-    for locale in "locale 'C'" "locale_provider icu icu_locale 'en-US'"; do
-        given 'create table items (id int primary key)' "template template0 $locale"
-        imports copy
-        same "$(on_source "$words")" "$(as_app "$words")"
-    done
+    local words="select string_agg(word, '' order by word), upper('é') from unnest('{a, B, c}'::text[]) word" source
+    given 'create table items (id int primary key)' "template template0 encoding 'UTF8' locale 'C'"
+    imports copy
+    same 'Bac|é' "$(as_app "$words")"
+    # The build of version 15 has no ICU.
+    given ''
+    sql postgres <<<"create database icu owner app template template0 locale_provider icu icu_locale 'en-US' icu_rules '&c < a'"
+    source=$(<$setup/import-source)
+    echo 'host=127.0.0.1 dbname=icu user=app' >$setup/import-source
+    imports copy
+    echo "$source" >$setup/import-source
+    same 'Bca|É' "$(as_app "$words")"
     given 'create table items (id int primary key)' "template template0 locale 'only_on_source.UTF-8'"
     refuses copy "no UTF-8 database with the source's locale" only_on_source
 }
