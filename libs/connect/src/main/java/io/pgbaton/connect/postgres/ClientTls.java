@@ -51,8 +51,7 @@ final class ClientTls {
     private static SslMode mode(Encryption encryption, boolean demanded) {
         return switch (encryption.mode()) {
             case DISABLE -> SslMode.DISABLE;
-            case ALLOW -> demanded ? SslMode.REQUIRE : SslMode.DISABLE;
-            case PREFER -> demanded ? SslMode.PREFER : SslMode.DISABLE;
+            case ALLOW, PREFER -> demanded ? SslMode.REQUIRE : SslMode.DISABLE;
             case REQUIRE -> encryption.verifies() ? SslMode.VERIFY_CA : SslMode.REQUIRE;
             case VERIFY_CA -> SslMode.VERIFY_CA;
             case VERIFY_FULL -> SslMode.VERIFY_FULL;

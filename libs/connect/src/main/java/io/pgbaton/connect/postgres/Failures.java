@@ -31,6 +31,14 @@ final class Failures {
         return new NodeException(kindOfConnect(failure), null, text, failure);
     }
 
+    /**
+     * Returns whether the server has declined TLS, which the client reports as a plain exception.
+     */
+    static boolean lacksTls(NodeException e) {
+        Throwable cause = e.getCause();
+        return cause != null && cause.getClass() == Exception.class;
+    }
+
     static NodeException ofTimeout(NodeAddress address, Duration timeout) {
         return new NodeException(
                 Kind.SILENT,

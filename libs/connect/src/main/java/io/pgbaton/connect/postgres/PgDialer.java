@@ -66,6 +66,9 @@ public final class PgDialer implements NodeDialer {
     /** The servers that are known to accept only encrypted connections. */
     private final Set<NodeAddress> encrypted = ConcurrentHashMap.newKeySet();
 
+    /** The servers that are known to lack TLS. */
+    private final Set<NodeAddress> unencrypted = ConcurrentHashMap.newKeySet();
+
     /** Creates a dialer that uses the event loops of a Vert.x instance, without owning it. */
     public PgDialer(Vertx vertx) {
         this(vertx, System::nanoTime);
@@ -116,20 +119,31 @@ public final class PgDialer implements NodeDialer {
         }
     }
 
-    /** Like libpq, tries again without TLS if pg_hba.conf rejects the login. */
+    /**
+     * Tries with TLS, and like libpq without it if the server lacks TLS or pg_hba.conf rejects the
+     * login. The client's own fallback would connect twice for every login, and again after a
+     * timeout.
+     */
     private Session preferringTls(NodeAddress address, Login login, Duration timeout)
             throws NodeException {
+        boolean tls = !unencrypted.contains(address);
         try {
-            return connect(address, login, timeout, true);
-        } catch (NodeException refused) {
-            if (!suggestsOtherTlsMode(refused)) {
-                throw refused;
+            return connect(address, login, timeout, tls);
+        } catch (NodeException first) {
+            if (Failures.lacksTls(first)) {
+                unencrypted.add(address);
+                return connect(address, login, timeout, false);
+            }
+            if (!suggestsOtherTlsMode(first)) {
+                throw first;
             }
             try {
-                return connect(address, login, timeout, false);
-            } catch (NodeException e) {
-                refused.addSuppressed(e);
-                throw refused;
+                Session session = connect(address, login, timeout, !tls);
+                unencrypted.remove(address);
+                return session;
+            } catch (NodeException second) {
+                first.addSuppressed(second);
+                throw first;
             }
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.spec.ClusterSpec.Role;
+import io.pgbaton.cluster.spec.Encryption;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
@@ -28,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
  * unusable.
  */
 class PgDialerTest {
+
+    /** The servers of these tests do not understand a request for TLS. */
+    static final Encryption PLAIN = new Encryption(Encryption.Mode.DISABLE, null, null, null);
 
     private static final Buffer IN_CLEAR = Buffer.buffer("R").appendInt(8).appendInt(3);
 
@@ -94,7 +98,7 @@ class PgDialerTest {
                         .toCompletableFuture()
                         .join();
         NodeAddress address = new NodeAddress("rw", "127.0.0.1", endless.actualPort());
-        Login login = new Login(new Role("pgbaton", file), "pgbouncer", "a test", false);
+        Login login = new Login(new Role("pgbaton", file, PLAIN), "pgbouncer", "a test", false);
         Duration patient = Duration.ofMinutes(5);
 
         // When
@@ -212,7 +216,8 @@ class PgDialerTest {
 
     private static NodeException dial(
             PgDialer dialer, NodeAddress address, Path passwordFile, Duration timeout) {
-        Login login = new Login(new Role("pgbaton", passwordFile), "postgres", "a test", false);
+        Login login =
+                new Login(new Role("pgbaton", passwordFile, PLAIN), "postgres", "a test", false);
         return catchThrowableOfType(
                 NodeException.class, () -> dialer.connect(address, login, timeout));
     }

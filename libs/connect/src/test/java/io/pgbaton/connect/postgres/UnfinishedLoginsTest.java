@@ -63,7 +63,9 @@ class UnfinishedLoginsTest {
         address = new NodeAddress("pg1", "127.0.0.1", port);
         Path file = Files.writeString(directory.resolve("monitor"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        fresh = new Login(new Role("pgbaton", file), "postgres", "a test", false);
+        fresh =
+                new Login(
+                        new Role("pgbaton", file, PgDialerTest.PLAIN), "postgres", "a test", false);
         probe = fresh.resumable("probe");
     }
 
@@ -78,6 +80,25 @@ class UnfinishedLoginsTest {
         // When
         for (int i = 0; i < 3; i++) {
             timeOut(fresh);
+        }
+
+        // Then
+        awaitSockets(3, 3);
+    }
+
+    @Test
+    void shouldNotConnectAgainWithoutTlsAfterATimeout() {
+        // Given
+        Login preferring =
+                new Login(
+                        new Role("pgbaton", fresh.role().passwordFile()),
+                        "postgres",
+                        "a test",
+                        false);
+
+        // When
+        for (int i = 0; i < 3; i++) {
+            timeOut(preferring);
         }
 
         // Then
