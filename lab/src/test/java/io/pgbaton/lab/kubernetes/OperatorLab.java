@@ -45,7 +45,8 @@ final class OperatorLab implements AutoCloseable {
                 provisioner: kubernetes.io/no-provisioner
                 """);
         addVolumes();
-        helm("--set=images.tag=test,networkPolicies.enabled=true");
+        // The tests create their namespaces later.
+        helm("--set-json=images.tag=\"test\",networkPolicies.enabled=true,namespaces=[]");
         api.startControllers();
         startOperator();
         startEtcd();
