@@ -772,6 +772,11 @@ spec:
 ---
 apiVersion: v1
 data:
+  pg_hba.conf: |
+    hostssl pgbouncer pgbaton_pool all scram-sha-256
+    host pgbouncer all all reject
+    hostssl all pgbaton_monitor all scram-sha-256
+    hostssl all "app" all scram-sha-256
   pgbouncer.ini: |
     [databases]
     %include /run/pgbouncer/shop-orders-644f7b8c.ini
@@ -780,7 +785,8 @@ data:
     listen_addr = *
     listen_port = 6432
     unix_socket_dir =
-    auth_type = scram-sha-256
+    auth_type = hba
+    auth_hba_file = /etc/pgbaton/pg_hba.conf
     auth_file = /run/pgbaton/users
     admin_users = pgbaton_pool
     client_tls_sslmode = require
