@@ -33,6 +33,14 @@ public interface CommandServices {
     Store store(List<String> endpoints, EtcdAccess access);
 
     /**
+     * Creates etcd's users for administrators and for a cluster's gateways, and enables
+     * authentication.
+     *
+     * @param store a result of {@link #store}
+     */
+    void createEtcdUsers(Store store, List<String> administrators, String cluster);
+
+    /**
      * Queries these health-monitors ({@code host:port}) concurrently and returns their
      * observations.
      */

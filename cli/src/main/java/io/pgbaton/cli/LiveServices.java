@@ -9,10 +9,12 @@ import io.pgbaton.cluster.access.HttpAccess;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.connect.etcd.EtcdAccounts;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.etcd.EtcdTimings;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.postgres.LibpqDialer;
+import io.pgbaton.operations.adapter.GatewayAccount;
 import io.pgbaton.operations.apply.AdoptionPreview;
 import io.pgbaton.operations.status.MonitorClient;
 import io.pgbaton.operations.status.MonitorReport;
@@ -50,6 +52,15 @@ final class LiveServices implements CommandServices {
     @Override
     public Store store(List<String> endpoints, EtcdAccess access) {
         return EtcdStore.connect(endpoints, access, ETCD_TIMINGS);
+    }
+
+    @Override
+    public void createEtcdUsers(Store store, List<String> administrators, String cluster) {
+        EtcdAccounts accounts = ((EtcdStore) store).accounts();
+        administrators.forEach(accounts::ensureAdministrator);
+        GatewayAccount.ensure(accounts);
+        GatewayAccount.allow(accounts, cluster);
+        accounts.enableAuthentication();
     }
 
     @Override

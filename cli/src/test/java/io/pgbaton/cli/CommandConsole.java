@@ -85,6 +85,11 @@ public final class CommandConsole implements CommandServices {
     }
 
     @Override
+    public void createEtcdUsers(Store store, List<String> administrators, String cluster) {
+        throw new UnsupportedOperationException("the store in memory has no users");
+    }
+
+    @Override
     public Map<String, MonitorReport> observations(List<String> addresses, HttpAccess access) {
         Map<String, MonitorReport> reports = new LinkedHashMap<>();
         for (String address : addresses) {

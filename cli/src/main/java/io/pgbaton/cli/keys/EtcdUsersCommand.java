@@ -1,9 +1,7 @@
 package io.pgbaton.cli.keys;
 
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.connect.etcd.EtcdAccounts;
-import io.pgbaton.connect.etcd.EtcdStore;
-import io.pgbaton.operations.access.GatewayAccount;
+import io.pgbaton.cluster.store.Store;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -42,12 +40,8 @@ public final class EtcdUsersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (EtcdStore store = (EtcdStore) root.store()) {
-            EtcdAccounts accounts = store.accounts();
-            hosts.forEach(accounts::ensureAdministrator);
-            GatewayAccount.ensure(accounts);
-            GatewayAccount.allow(accounts, cluster);
-            accounts.enableAuthentication();
+        try (Store store = root.store()) {
+            root.external().createEtcdUsers(store, hosts, cluster);
         }
         return 0;
     }

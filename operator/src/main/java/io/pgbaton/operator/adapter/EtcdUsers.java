@@ -6,7 +6,7 @@ import io.pgbaton.cluster.store.Configurator;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.connect.etcd.EtcdAccounts;
 import io.pgbaton.connect.etcd.EtcdAccounts.Grant;
-import io.pgbaton.operations.access.GatewayAccount;
+import io.pgbaton.operations.adapter.GatewayAccount;
 import io.pgbaton.operations.audit.AuditKeys;
 import io.pgbaton.operations.pod.PodReport;
 import io.pgbaton.operator.objects.Names;

@@ -1,6 +1,6 @@
 package io.pgbaton.operator.authority;
 
-import io.pgbaton.operations.access.GatewayAccount;
+import io.pgbaton.operations.adapter.GatewayAccount;
 import io.pgbaton.operator.adapter.EtcdUsers;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.objects.Installation;

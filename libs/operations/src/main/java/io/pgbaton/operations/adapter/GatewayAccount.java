@@ -1,4 +1,4 @@
-package io.pgbaton.operations.access;
+package io.pgbaton.operations.adapter;
 
 import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.request.RunKind;
