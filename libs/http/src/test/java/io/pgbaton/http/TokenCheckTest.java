@@ -1,9 +1,15 @@
 package io.pgbaton.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.quarkus.vertx.http.runtime.filters.Filters;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TokenCheckTest {
@@ -25,6 +31,31 @@ class TokenCheckTest {
         assertThat(TokenCheck.carriesToken("Bearer sesam", "sesame")).isFalse();
         assertThat(TokenCheck.carriesToken(basic("sesame:"), "sesame")).isFalse();
         assertThat(TokenCheck.carriesToken("Basic %%%", "sesame")).isFalse();
+    }
+
+    @Test
+    void shouldRefuseToServeOtherHostsWithoutATokenUnlessTheUserAsks() {
+        assertThatThrownBy(() -> start("0.0.0.0", false))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("0.0.0.0", "pgbaton.http.token-file");
+        assertThatNoException().isThrownBy(() -> start("127.0.0.1", false));
+        assertThatNoException().isThrownBy(() -> start("0.0.0.0", true));
+    }
+
+    private static void start(String listenAddress, boolean anonymous) {
+        new TokenCheck().register(new Filters(), new WithoutToken(anonymous), listenAddress);
+    }
+
+    private record WithoutToken(boolean anonymous) implements HttpConfig {
+        @Override
+        public Optional<Path> tokenFile() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Tls tls() {
+            throw new UnsupportedOperationException();
+        }
     }
 
     private static String basic(String login) {
