@@ -9,6 +9,7 @@ import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.kubernetes.KubernetesPods;
 import io.pgbaton.coordinator.recovery.Timing;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import io.pgbaton.coordinator.recovery.host.PermittedPrograms;
 import io.pgbaton.operations.alerts.AlertClock;
 import io.pgbaton.operations.mirror.EtcdMirror;
@@ -65,6 +66,7 @@ class DeciderContexts {
                 store::moveLeaderAwayFrom,
                 pods,
                 routineLogins,
-                programs);
+                programs,
+                NodeRestarts.onThreads());
     }
 }

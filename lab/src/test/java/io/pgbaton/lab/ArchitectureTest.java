@@ -82,6 +82,16 @@ class ArchitectureTest {
                     .haveNameMatching(PLANS)
                     .should(new NoInputOutput());
 
+    /** Two restarts of a node at once could interrupt its rewind. */
+    @ArchTest
+    static final ArchRule shouldRestartNodesInOnePlace =
+            onlyIn("io.pgbaton.coordinator.recovery.host")
+                    .should()
+                    .callMethod(
+                            "io.pgbaton.coordinator.recovery.host.NodeRestart",
+                            "run",
+                            "io.pgbaton.cluster.spec.ClusterSpec$Node");
+
     /** Values stored in etcd may use Jackson's annotations, which only describe their JSON form. */
     @ArchTest
     static final ArchRule shouldKeepValuesIndependent =

@@ -22,6 +22,7 @@ import io.pgbaton.coordinator.recovery.host.CommandRestart;
 import io.pgbaton.coordinator.recovery.host.ConsumerTerminatingRestart;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import io.pgbaton.coordinator.recovery.host.PermittedPrograms;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.operations.alerts.AlertBoard;
@@ -56,7 +57,8 @@ public record DeciderContext(
         Consumer<String> moveEtcdLeader,
         @Nullable NodePods pods,
         RoutineLogins routineLogins,
-        PermittedPrograms programs) {
+        PermittedPrograms programs,
+        NodeRestarts restarts) {
 
     /** Returns this context with another dialer. */
     public DeciderContext withDialer(NodeDialer other) {
@@ -75,7 +77,8 @@ public record DeciderContext(
                 moveEtcdLeader,
                 pods,
                 routineLogins,
-                programs);
+                programs,
+                restarts);
     }
 
     public Optional<ClusterView> view() {

@@ -81,7 +81,8 @@ final class StreamingEngine implements ActiveSiteEngine {
         this.pauses =
                 new PoolPauses(decider.store(), decider.cluster(), decider.pools()::outOfService);
         this.reporter = new RoundReporter(decider, context, journalStore, lease, nanoTime);
-        this.restorations = new InPlaceRestores(context, journalStore, nanoTime);
+        this.restorations =
+                new InPlaceRestores(context, journalStore, decider.restarts(), nanoTime);
         this.upgrades = new MajorUpgrades(decider, context, journalStore, pauses, nanoTime);
         this.outdatedEtcd = new OutdatedEtcdHandler(context, journalStore, refusals, nanoTime);
         this.requests =

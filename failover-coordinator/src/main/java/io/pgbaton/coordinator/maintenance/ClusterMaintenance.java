@@ -41,9 +41,8 @@ public final class ClusterMaintenance implements AutoCloseable {
         this.journalStore = journalStore;
         this.context = context;
         this.maintenance = new StreamingMaintenance(decider, context, readiness);
-        this.restarts = new RejoinRestarts(context);
-        this.limitRestarts =
-                new LimitRestarts(context, System::nanoTime, Thread::startVirtualThread);
+        this.restarts = new RejoinRestarts(context, decider.restarts());
+        this.limitRestarts = new LimitRestarts(context, decider.restarts());
         RecoveryContext routine =
                 context.withDialer(decider.routineLogins().limiting(decider.dialer()));
         this.parameters = new ParameterMaintenance(routine, journalStore, tasks, decider.views());

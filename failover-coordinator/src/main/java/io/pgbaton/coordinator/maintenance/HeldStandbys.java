@@ -1,9 +1,7 @@
 package io.pgbaton.coordinator.maintenance;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
-import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.HeldStandbyWal;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.Deadline;
@@ -11,17 +9,18 @@ import io.pgbaton.coordinator.recovery.FollowerRepair;
 import io.pgbaton.coordinator.recovery.HeldStandby;
 import io.pgbaton.coordinator.recovery.NotRepointed;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Need;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Purpose;
 import io.pgbaton.operations.status.StandbyReplay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeldStandbys {
 
-    private static final Logger LOG = Logger.getLogger(HeldStandbys.class);
-
     /**
      * The interval between comparisons of a standby that needs no further action. A repointed
      * standby may not stream for hours, and each comparison takes the control lock on the primary.
@@ -41,17 +38,12 @@ final class HeldStandbys {
 
     private final RecoveryContext context;
     private final Map<String, Found> found = new ConcurrentHashMap<>();
-    private final Map<String, Restart> restarts = new ConcurrentHashMap<>();
+    private final NodeRestarts restarts;
 
     private record Found(Epoch epoch, HeldStandby standby, Deadline again) {}
 
-    /**
-     * The single restart that a standby gets in an epoch, with the reason why another would not
-     * help.
-     */
-    private record Restart(Epoch epoch, String result) {}
-
-    HeldStandbys(RecoveryContext context) {
+    HeldStandbys(RecoveryContext context, NodeRestarts restarts) {
+        this.restarts = restarts;
         this.context = context;
     }
 
@@ -60,6 +52,10 @@ final class HeldStandbys {
      * does.
      */
     @Nullable NotRepointed repair(FollowerRepair repair, Epoch epoch, String node) {
+        Need need = new Need(context.spec().nodeOrThrow(node), Purpose.HELD_REPLAY, epoch);
+        // Read first: a comparison says nothing about a restart that ends during it.
+        boolean restarted =
+                restarts.result(need).filter(run -> run.problem().isEmpty()).isPresent();
         List<HeldStandby> held = new ArrayList<>();
         NotRepointed objection = repair.repair(node, held::add);
         if (held.isEmpty()) {
@@ -78,7 +74,7 @@ final class HeldStandbys {
                         standby,
                         Deadline.after(settled ? RECHECK_INTERVAL : Duration.ZERO)));
         if (standby.replayed() != HeldStandbyWal.Replayed.DIVERGED) {
-            act(epoch, node, standby);
+            act(need, standby, restarted);
         }
         return objection;
     }
@@ -130,37 +126,40 @@ final class HeldStandbys {
                 .collect(Collectors.toSet());
     }
 
-    private void act(Epoch epoch, String node, HeldStandby standby) {
+    /**
+     * @param restarted whether a restart has succeeded in this epoch, so that another would not
+     *     help
+     */
+    private void act(Need need, HeldStandby standby, boolean restarted) {
+        String node = need.node().name();
         boolean past = standby.end() == HeldStandbyWal.End.PAST_FORK;
-        Restart before = restarts.get(node);
         if (!past) {
-            Alert.ofNode(context, node, AlertKind.RESTART_NEEDED).clear();
+            new RestartAlert(context, node).clear();
         }
         if (standby.operatorPaused()) {
             if (past) {
                 alert(node, "an operator has paused it, and a restart would resume it");
             }
-        } else if (before != null && before.epoch().equals(epoch)) {
+        } else if (restarted) {
             if (past) {
-                alert(node, before.result());
+                alert(node, "its restart did not run pgbaton node prepare");
             }
         } else if (past || standby.end() == HeldStandbyWal.End.UNKNOWN) {
-            Optional<String> problem = context.restart().run(context.spec().nodeOrThrow(node));
-            LOG.infof(
-                    "restart attempted for a delayed or paused standby node=%s end=%s error=%s",
-                    node, standby.end(), problem.orElse("none"));
-            restarts.put(
-                    node,
-                    new Restart(
-                            epoch, problem.orElse("its restart did not run pgbaton node prepare")));
+            restarts.startIfDue(
+                    need,
+                    context.restart(),
+                    NodeRestarts.RETRY,
+                    () -> {},
+                    problem -> problem.filter(_ -> past).ifPresent(why -> alert(node, why)));
         }
     }
 
     private void alert(String node, String why) {
-        Alert.ofNode(context, node, AlertKind.RESTART_NEEDED)
+        new RestartAlert(context, node)
                 .raise(
                         Severity.WARNING,
-                        "%1$s has received WAL that the new primary does not have, and its replay is paused (%2$s). Do not resume it: stop its PostgreSQL, run pgbaton node prepare --node %1$s --data DIRECTORY there, and start it. It keeps its data"
-                                .formatted(node, why));
+                        "has received WAL that the new primary does not have, and its replay is paused. Do not resume it; it keeps its data after a restart",
+                        why,
+                        false);
     }
 }

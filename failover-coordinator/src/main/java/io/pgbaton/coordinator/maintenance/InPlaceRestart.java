@@ -5,6 +5,7 @@ import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.Requests;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -92,7 +93,7 @@ final class InPlaceRestart {
      *
      * @param ended the result of the restart; empty while it is running
      */
-    Optional<String> failure(Verdict verdict, Optional<RestartRuns.Ended> ended) {
+    Optional<String> failure(Verdict verdict, Optional<NodeRestarts.Ended> ended) {
         return context.restart().replacesPod() ? podFailure(ended) : commandFailure(verdict, ended);
     }
 
@@ -100,22 +101,22 @@ final class InPlaceRestart {
      * A pod that is replaced is silent, like one on a failed host, so only the time tells them
      * apart.
      */
-    private Optional<String> podFailure(Optional<RestartRuns.Ended> ended) {
+    private Optional<String> podFailure(Optional<NodeRestarts.Ended> ended) {
         Instant now = context.clock().instant();
         if (failedSince == null) {
             failedSince = now;
         }
         return now.isAfter(failedSince.plus(POD_REPLACEMENT))
                 ? Optional.of("its new pod did not accept connections in time")
-                : ended.flatMap(RestartRuns.Ended::problem);
+                : ended.flatMap(NodeRestarts.Ended::problem);
     }
 
     /** A host that restarts its server refuses connections; it is not silent. */
-    static Optional<String> commandFailure(Verdict verdict, Optional<RestartRuns.Ended> ended) {
+    static Optional<String> commandFailure(Verdict verdict, Optional<NodeRestarts.Ended> ended) {
         if (!(verdict instanceof Verdict.Dead)) {
             return Optional.of("it is " + verdict.label());
         }
-        return ended.flatMap(RestartRuns.Ended::problem)
+        return ended.flatMap(NodeRestarts.Ended::problem)
                 .or(() ->
                         ended.filter(run -> run.timeSinceEnd().compareTo(STARTUP_TIMEOUT) > 0)
                                 .map(_ -> "it did not accept connections in time"));

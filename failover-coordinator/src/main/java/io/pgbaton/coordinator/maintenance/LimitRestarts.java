@@ -1,18 +1,14 @@
 package io.pgbaton.coordinator.maintenance;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Need;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Purpose;
 import io.pgbaton.events.NodeState;
-import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
-import org.jboss.logging.Logger;
 
 /**
  * Restarts standbys that have paused replay because a limit such as {@code max_connections} is
@@ -21,23 +17,15 @@ import org.jboss.logging.Logger;
  */
 final class LimitRestarts {
 
-    private static final Logger LOG = Logger.getLogger(LimitRestarts.class);
-    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
-
     private final RecoveryContext context;
-    private final Timers timers;
-    private final Executor background;
+    private final NodeRestarts restarts;
 
     /** The standbys that were restarted, and have not been seen streaming and replaying since. */
     private final Set<String> down = new HashSet<>();
 
-    /**
-     * @param nanoTime a monotonic clock
-     */
-    LimitRestarts(RecoveryContext context, LongSupplier nanoTime, Executor background) {
+    LimitRestarts(RecoveryContext context, NodeRestarts restarts) {
         this.context = context;
-        this.timers = new Timers(nanoTime);
-        this.background = background;
+        this.restarts = restarts;
     }
 
     /**
@@ -57,21 +45,16 @@ final class LimitRestarts {
             // A pause at a later position is for another limit, and does not wait for the interval.
             String position = evidence.state(name).map(NodeState::replayLsn).orElse("");
             if (context.restart().unavailableReason().isEmpty()
-                    && timers.claimIfDue(List.of(name, position), RETRY_INTERVAL)) {
+                    && restarts.startIfDue(
+                            new Need(node, Purpose.RAISED_LIMIT, position),
+                            context.restart(),
+                            NodeRestarts.RETRY)) {
                 down.add(name);
-                background.execute(() -> restart(node));
             }
         }
     }
 
     private static boolean isBack(NodeState state) {
         return !state.replayPaused() && (state.receiver() != null || !state.inRecovery());
-    }
-
-    private void restart(ClusterSpec.Node node) {
-        Optional<String> failure = context.restart().run(node);
-        LOG.warnf(
-                "restart attempted because a limit is lower than the primary's node=%s error=%s",
-                node.name(), failure.orElse("none"));
     }
 }

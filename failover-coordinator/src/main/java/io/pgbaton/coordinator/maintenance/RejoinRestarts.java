@@ -1,28 +1,25 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Quorum;
-import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.evidence.StreamingStandbys;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Need;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Purpose;
 import io.pgbaton.events.NodeState;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.jboss.logging.Logger;
+import java.util.function.Consumer;
 
 /**
  * Restarts a fenced old primary that is still running, or a standby that cannot follow the primary
@@ -32,36 +29,31 @@ import org.jboss.logging.Logger;
  */
 final class RejoinRestarts {
 
-    private static final Logger LOG = Logger.getLogger(RejoinRestarts.class);
-    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
-
     private final RecoveryContext context;
-    private final Timers timers = new Timers(System::nanoTime);
-    private final Set<String> down = ConcurrentHashMap.newKeySet();
+    private final NodeRestarts restarts;
 
-    RejoinRestarts(RecoveryContext context) {
+    RejoinRestarts(RecoveryContext context, NodeRestarts restarts) {
         this.context = context;
+        this.restarts = restarts;
     }
 
     /** The reason why a node must be restarted. */
     private enum RestartReason {
-        FENCED("is fenced but still running", ""),
+        FENCED("is fenced but still running", false),
         /**
          * The node is fenced, and the epoch cannot be sealed without it. Before the seal its data
          * may be the last copy, so it is re-cloned next to that data, never rewound.
          */
-        NEEDED(
-                "is fenced, and the new primary cannot serve clients until this node rejoins",
-                " --reclone"),
-        HALF("was killed in mid-promotion, and is running as a primary", ""),
-        OFF_LINE("cannot follow the primary with its current data", " --reclone");
+        NEEDED("is fenced, and the new primary cannot serve clients until this node rejoins", true),
+        HALF("was killed in mid-promotion, and is running as a primary", false),
+        OFF_LINE("cannot follow the primary with its current data", true);
 
         private final String reported;
-        private final String option;
+        private final boolean reclone;
 
-        RestartReason(String reported, String option) {
+        RestartReason(String reported, boolean reclone) {
             this.reported = reported;
-            this.option = option;
+            this.reclone = reclone;
         }
     }
 
@@ -78,16 +70,13 @@ final class RejoinRestarts {
                 continue;
             }
             if (fenced(state)) {
-                restartInBackground(topology.epoch(), node, RestartReason.FENCED);
+                restart(node, RestartReason.FENCED);
             } else if (StreamingStandbys.follows(context.spec(), topology, node.name(), state)) {
-                if (down.remove(node.name())) {
-                    // The node has rejoined. A later problem is unrelated to that restart, and
-                    // need not wait for the retry interval.
-                    timers.postpone(node.name(), Duration.ZERO);
-                }
-                Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
+                // A later problem is unrelated, and need not wait for the retry interval.
+                restarts.forget(node.name(), Purpose.REJOIN);
+                new RestartAlert(context, node.name()).clear();
             } else if (state.inRecovery() && offLine.contains(node.name())) {
-                restartInBackground(topology.epoch(), node, RestartReason.OFF_LINE);
+                restart(node, RestartReason.OFF_LINE);
             }
         }
     }
@@ -115,11 +104,11 @@ final class RejoinRestarts {
                             .filter(record -> record.epoch().equals(open.epoch()))
                             .anyMatch(record -> record.toReclone().contains(node.name()));
             if (fenced(state)) {
-                restartInBackground(open.epoch(), node, RestartReason.NEEDED);
+                restart(node, RestartReason.NEEDED);
             } else if (wasChosen(node.name(), sealed, epochs) && !state.inRecovery()) {
-                restartInBackground(open.epoch(), node, RestartReason.HALF);
+                restart(node, RestartReason.HALF);
             } else if (state.inRecovery() && offLine) {
-                restartInBackground(open.epoch(), node, RestartReason.OFF_LINE);
+                restart(node, RestartReason.OFF_LINE);
             }
         }
     }
@@ -137,40 +126,27 @@ final class RejoinRestarts {
                 && StandbyNames.isFenced(state.synchronousStandbyNames());
     }
 
-    private void restartInBackground(Epoch epoch, ClusterSpec.Node node, RestartReason reason) {
-        if (!timers.claimIfDue(node.name(), RETRY_INTERVAL)) {
+    private void restart(ClusterSpec.Node node, RestartReason reason) {
+        boolean asks = context.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
+        Consumer<String> alert =
+                why ->
+                        new RestartAlert(context, node.name())
+                                .raise(Severity.WARNING, reason.reported, why, reason.reclone);
+        if (reason == RestartReason.OFF_LINE && asks) {
+            if (!restarts.isRestarting(node.name())) {
+                alert.accept("rejoin.reclone is set to ask in the cluster file");
+            }
             return;
         }
-        down.add(node.name());
-        Thread.ofVirtual().name("restart-" + node.name()).start(() -> restart(epoch, node, reason));
-    }
-
-    private void restart(Epoch epoch, ClusterSpec.Node node, RestartReason reason) {
-        Optional<String> problem = restart(node, reason);
-        LOG.infof(
-                "restart attempted because the node %s node=%s epoch=%s error=%s",
-                reason.reported, node.name(), epoch, problem.orElse("none"));
-        problem.ifPresent(why -> alert(node.name(), reason, why));
-    }
-
-    private Optional<String> restart(ClusterSpec.Node node, RestartReason reason) {
-        ClusterSpec spec = context.spec();
-        boolean asks = spec.rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
-        if (reason == RestartReason.OFF_LINE && asks) {
-            return Optional.of("rejoin.reclone is set to ask in the cluster file");
-        }
-        Optional<String> problem = context.restart().run(node);
-        return problem.isEmpty() && reason == RestartReason.NEEDED && asks
-                ? Optional.of(
-                        "rejoin.reclone is set to ask, so pgbaton node prepare is waiting on that host")
-                : problem;
-    }
-
-    private void alert(String node, RestartReason reason, String why) {
-        Alert.ofNode(context, node, AlertKind.RESTART_NEEDED)
-                .raise(
-                        Severity.WARNING,
-                        "%s %s (%s): unless pgbaton node prepare is already running on that host, stop PostgreSQL there, run pgbaton node prepare --node %s --data DIRECTORY%s, and start PostgreSQL again"
-                                .formatted(node, reason.reported, why, node, reason.option));
+        Optional<String> waiting =
+                Optional.of(
+                                "rejoin.reclone is set to ask, so pgbaton node prepare is waiting on that host")
+                        .filter(_ -> reason == RestartReason.NEEDED && asks);
+        restarts.startIfDue(
+                new Need(node, Purpose.REJOIN, ""),
+                context.restart(),
+                NodeRestarts.RETRY,
+                () -> {},
+                problem -> problem.or(() -> waiting).ifPresent(alert));
     }
 }

@@ -14,6 +14,7 @@ import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.domain.DisturbanceWait;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.restart.NextStart;
 import io.pgbaton.coordinator.domain.restart.RestartCheck;
@@ -23,6 +24,9 @@ import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Need;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Purpose;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -61,7 +65,7 @@ public final class RollingRestarts {
     private final RecoveryContext context;
     private final JournalStore journalStore;
     private final InPlaceRestart inPlace;
-    private final RestartRuns runs = new RestartRuns();
+    private final NodeRestarts restarts;
     private final RemainingNodesCheck remaining;
     private final NodeActivity activity;
 
@@ -71,10 +75,14 @@ public final class RollingRestarts {
     private Lsn replayed = Lsn.ZERO;
 
     public RollingRestarts(
-            RecoveryContext context, JournalStore journalStore, NodeActivity activity) {
+            RecoveryContext context,
+            JournalStore journalStore,
+            NodeRestarts restarts,
+            NodeActivity activity) {
         this(
                 context,
                 journalStore,
+                restarts,
                 activity,
                 () ->
                         new NextStartReader(context.dialer(), context.spec(), context.routes())
@@ -84,10 +92,12 @@ public final class RollingRestarts {
     RollingRestarts(
             RecoveryContext context,
             JournalStore journalStore,
+            NodeRestarts restarts,
             NodeActivity activity,
             Supplier<CompletableFuture<Map<String, NextStart>>> reader) {
         this.context = context;
         this.journalStore = journalStore;
+        this.restarts = restarts;
         this.activity = activity;
         this.remaining = new RemainingNodesCheck(reader, context.clock(), this::end);
         this.inPlace = new InPlaceRestart(journalStore.requests(), context);
@@ -141,7 +151,12 @@ public final class RollingRestarts {
                 && inPlace.extend()) {
             return;
         }
-        inPlace.failure(judgement.verdict(), runs.result(topology.primary()))
+        Optional<NodeRestarts.Ended> ended =
+                journalStore
+                        .requests()
+                        .restart()
+                        .flatMap(request -> restarts.result(need(request, topology.primary())));
+        inPlace.failure(judgement.verdict(), ended)
                 .ifPresent(why -> {
                     inPlace.release();
                     journalStore
@@ -164,12 +179,12 @@ public final class RollingRestarts {
             return;
         }
         // A successor of the decider only waits: a second restart would disconnect clients again.
-        Optional<RestartRuns.Ended> ended = runs.result(node);
-        if (runs.wasStarted(node) && ended.isEmpty()) {
+        if (restarts.isRestarting(node)) {
             inPlace.extend();
             return;
         }
-        Optional<String> problem = ended.flatMap(RestartRuns.Ended::problem);
+        Optional<NodeRestarts.Ended> ended = restarts.result(need(request, node));
+        Optional<String> problem = ended.flatMap(NodeRestarts.Ended::problem);
         if (problem.isPresent()) {
             inPlace.release();
             end(request, State.STOPPED, node + " was not restarted: " + problem.get());
@@ -272,6 +287,10 @@ public final class RollingRestarts {
         Optional<String> unwell =
                 reasonToWait(judgement, plan)
                         .or(() ->
+                                Optional.of(stop.node())
+                                        .filter(restarts::isRestarting)
+                                        .map(node -> node + " is already being restarted"))
+                        .or(() ->
                                 journalStore
                                         .requests()
                                         .holdInForce(now())
@@ -280,14 +299,15 @@ public final class RollingRestarts {
         if (unwell.isEmpty()) {
             // The primary is checked when its switchover is requested.
             if (stop.moves() || remaining.run(request, request.stops(), plan).isPresent()) {
-                runs.forget(stop.node());
                 journalStore.requests().storeResult(request.withStep(Step.RESTARTING, now()));
                 if (stop.inPlace()) {
                     inPlace.hold(request, stop.node());
-                    runs.start(
+                    restarts.startIfDue(
+                            need(request, stop.node()),
                             context.restart(),
-                            context.spec().nodeOrThrow(stop.node()),
-                            () -> checkpoint(plan.topology()));
+                            Timers.FOREVER,
+                            () -> checkpoint(plan.topology()),
+                            _ -> {});
                 }
             }
         } else if (now().isAfter(RemainingNodesCheck.lastStep(request).plus(TIMEOUT))) {
@@ -315,8 +335,9 @@ public final class RollingRestarts {
             end(request, State.STOPPED, "the primary changed to " + stop.node());
             return;
         }
-        Optional<RestartRuns.Ended> ended =
-                runs.startOrPoll(context.restart(), context.spec().nodeOrThrow(stop.node()));
+        Need need = need(request, stop.node());
+        restarts.startIfDue(need, context.restart(), Timers.FOREVER);
+        Optional<NodeRestarts.Ended> ended = restarts.result(need);
         if (ended.isEmpty()) {
             return;
         }
@@ -385,7 +406,6 @@ public final class RollingRestarts {
             waitOrStop(request, stop, stop.node() + " did not come back: " + out.get());
             return;
         }
-        runs.forget(stop.node());
         RestartRequest stepped = request.withStep(Step.BACK, now());
         LOG.infof(
                 "node back in sync after restart node=%s restart=%s", stop.node(), stepped.state());
@@ -398,6 +418,10 @@ public final class RollingRestarts {
         if (now().isAfter(since.plus(bound)) && now().isAfter(progressed.plus(bound))) {
             end(request, State.STOPPED, otherwise);
         }
+    }
+
+    private Need need(RestartRequest request, String node) {
+        return new Need(context.spec().nodeOrThrow(node), Purpose.ROLLING_RESTART, request.id());
     }
 
     private void end(RestartRequest request, State state, String why) {

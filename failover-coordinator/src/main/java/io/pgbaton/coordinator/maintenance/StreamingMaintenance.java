@@ -104,7 +104,7 @@ public final class StreamingMaintenance implements AutoCloseable {
         this.routineDialer = decider.routineLogins().limiting(dialer);
         this.moveEtcdLeader = decider.moveEtcdLeader();
         this.rejoinedNodes = new RejoinedNodes(decider.store(), context);
-        this.held = new HeldStandbys(context);
+        this.held = new HeldStandbys(context, decider.restarts());
         this.rule = new QuorumRuleMaintenance(context);
         this.failoverSlots = new FailoverSlotMaintenance(context, tasks);
         this.grants = new GrantsAlert(context);

@@ -1,7 +1,6 @@
 package io.pgbaton.coordinator.requests;
 
 import io.pgbaton.cluster.access.ScramSecret;
-import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.domain.restore.RestoreProgress;
@@ -10,12 +9,15 @@ import io.pgbaton.cluster.domain.restore.RoleSecrets;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.PasswordFile;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;
-import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.maintenance.RestartAlert;
 import io.pgbaton.coordinator.recovery.Adoption;
 import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Need;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Purpose;
 import io.pgbaton.operations.rejoin.RestoreAction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
@@ -52,13 +53,17 @@ public final class InPlaceRestores {
     private final RecoveryContext context;
     private final JournalStore journalStore;
     private final Timers timers;
-    private final Map<String, String> problems = new ConcurrentHashMap<>();
+    private final NodeRestarts restarts;
 
     /**
      * @param nanoTime a monotonic clock
      */
     public InPlaceRestores(
-            RecoveryContext context, JournalStore journalStore, LongSupplier nanoTime) {
+            RecoveryContext context,
+            JournalStore journalStore,
+            NodeRestarts restarts,
+            LongSupplier nanoTime) {
+        this.restarts = restarts;
         this.context = context;
         this.journalStore = journalStore;
         this.timers = new Timers(nanoTime);
@@ -152,7 +157,7 @@ public final class InPlaceRestores {
             Set<String> ready = ready(restoration);
             spec.nodes().stream()
                     .filter(node -> ready.contains(node.name()))
-                    .forEach(this::restart);
+                    .forEach(node -> restart(restoration, node));
             return Optional.empty();
         }
         storePasswordHashes(restoration);
@@ -209,20 +214,27 @@ public final class InPlaceRestores {
         for (ClusterSpec.Node node : nodes) {
             RestoreProgress progress = reported.get(node.name());
             if (!awaited.contains(node.name())) {
-                Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
+                new RestartAlert(context, node.name()).clear();
                 continue;
             }
             Duration silent =
                     timers.track(node.name(), progress == null ? restoration.id() : progress.at());
             if (progress == null || silent.compareTo(PROGRESS_TIMEOUT) > 0) {
-                Optional.ofNullable(problems.remove(node.name()))
-                        .ifPresent(why -> alert(node.name(), why));
-                restart(node);
+                restarts.result(need(restoration, node))
+                        .flatMap(NodeRestarts.Ended::problem)
+                        .ifPresent(why ->
+                                new RestartAlert(context, node.name())
+                                        .raise(
+                                                Severity.CRITICAL,
+                                                "must be restarted for the in-place restore",
+                                                why,
+                                                false));
+                restart(restoration, node);
             } else {
                 // The node reports progress, so a restart that has not returned is still restoring
                 // the data.
-                problems.remove(node.name());
-                Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
+                restarts.forget(node.name(), Purpose.IN_PLACE_RESTORE);
+                new RestartAlert(context, node.name()).clear();
             }
             waits.add(
                     node.name()
@@ -233,26 +245,11 @@ public final class InPlaceRestores {
         return String.join("; ", waits);
     }
 
-    private void restart(ClusterSpec.Node node) {
-        if (!timers.claimIfDue("restart " + node.name(), PROGRESS_TIMEOUT)) {
-            return;
-        }
-        Thread.ofVirtual()
-                .name("restore-" + node.name())
-                .start(() -> {
-                    Optional<String> problem = context.restart().run(node);
-                    LOG.infof(
-                            "node restart for in-place restore ended node=%s error=%s",
-                            node.name(), problem.orElse("none"));
-                    problem.ifPresent(why -> problems.put(node.name(), why));
-                });
+    private void restart(Restoration restoration, ClusterSpec.Node node) {
+        restarts.startIfDue(need(restoration, node), context.restart(), PROGRESS_TIMEOUT);
     }
 
-    private void alert(String node, String why) {
-        Alert.ofNode(context, node, AlertKind.RESTART_NEEDED)
-                .raise(
-                        Severity.CRITICAL,
-                        "%s must be restarted for the in-place restore (%s): on that host, stop PostgreSQL, run pgbaton node prepare --node %1$s --data DIRECTORY, and start PostgreSQL"
-                                .formatted(node, why));
+    private static Need need(Restoration restoration, ClusterSpec.Node node) {
+        return new Need(node, Purpose.IN_PLACE_RESTORE, restoration.id());
     }
 }

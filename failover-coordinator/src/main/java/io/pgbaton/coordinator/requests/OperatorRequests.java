@@ -39,7 +39,8 @@ public final class OperatorRequests {
             Refusals refusals,
             LongSupplier nanoTime) {
         this.failovers = new ForcedFailovers(decider, context, journalStore);
-        this.restarts = new RollingRestarts(context, journalStore, decider::activityOf);
+        this.restarts =
+                new RollingRestarts(context, journalStore, decider.restarts(), decider::activityOf);
         this.policy =
                 new PolicySwitchovers(context, journalStore, decider.fleet(), refusals, nanoTime);
         this.switchovers =

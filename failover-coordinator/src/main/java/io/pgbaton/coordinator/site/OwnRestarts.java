@@ -1,20 +1,14 @@
 package io.pgbaton.coordinator.site;
 
 import io.pgbaton.cluster.domain.Rejoin;
-import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.maintenance.RestartAlert;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
-import java.time.Duration;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Need;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Purpose;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import org.jboss.logging.Logger;
 
 /**
  * Restarts nodes of a site that is not active, so that {@code pgbaton node prepare} turns them into
@@ -22,49 +16,43 @@ import org.jboss.logging.Logger;
  */
 final class OwnRestarts {
 
-    private static final Logger LOG = Logger.getLogger(OwnRestarts.class);
-
-    /** Counts from the end of a restart, because a rewind can take hours. */
-    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
+    private static final String FENCED = "is a former primary that is still running";
+    private static final String DIVERGED =
+            "cannot follow the primary at the other site with its current data";
 
     private final RecoveryContext context;
-    private final Timers timers;
-    private final Executor background;
+    private final NodeRestarts restarts;
 
-    /** The diverged standbys that were restarted successfully, and have not rejoined since. */
-    private final Set<String> restarted = ConcurrentHashMap.newKeySet();
-
-    OwnRestarts(RecoveryContext context, LongSupplier nanoTime, Executor background) {
+    OwnRestarts(RecoveryContext context, NodeRestarts restarts) {
         this.context = context;
-        this.timers = new Timers(nanoTime);
-        this.background = background;
+        this.restarts = restarts;
     }
 
     /** Restarts a fenced node, which still runs as a primary but cannot acknowledge commits. */
     void restartFenced(String node) {
-        restartIfDue(node, "is a former primary that is still running", "", () -> restart(node));
+        restartIfDue(need(node, FENCED), false);
     }
 
     /** Restarts a standby that cannot follow the remote primary with its current data. */
     void restartDiverged(String node, Rejoin.How repair) {
+        Need need = need(node, DIVERGED);
+        Optional<NodeRestarts.Ended> last = restarts.result(need);
+        if (restarts.isRestarting(node)
+                || last.or(() -> restarts.result(need(node, FENCED)))
+                        .filter(run -> run.timeSinceEnd().compareTo(NodeRestarts.RETRY) < 0)
+                        .isPresent()) {
+            return;
+        }
         // Only the node's host can determine whether a rewind helps. If a restart has not fixed
         // the node, it needs a re-clone. A restart that failed proves nothing.
-        boolean needsClone = repair == Rejoin.How.RECLONED || restarted.contains(node);
-        boolean mayClone = context.spec().rejoin().reclone() == ClusterSpec.Reclone.AUTOMATIC;
-        restartIfDue(
-                node,
-                "cannot follow the primary at the other site with its current data",
-                needsClone ? " --reclone" : "",
-                () -> {
-                    if (needsClone && !mayClone) {
-                        return Optional.of("rejoin.reclone is set to ask in the cluster file");
-                    }
-                    Optional<String> problem = restart(node);
-                    if (problem.isEmpty()) {
-                        restarted.add(node);
-                    }
-                    return problem;
-                });
+        boolean needsClone =
+                repair == Rejoin.How.RECLONED
+                        || last.filter(run -> run.problem().isEmpty()).isPresent();
+        if (needsClone && context.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC) {
+            alert(need, "rejoin.reclone is set to ask in the cluster file", true);
+        } else {
+            restartIfDue(need, needsClone);
+        }
     }
 
     /**
@@ -72,41 +60,25 @@ final class OwnRestarts {
      * primary or follows it. A later problem is unrelated to those restarts.
      */
     void markRejoined(String node) {
-        timers.postpone(node, Duration.ZERO);
-        restarted.remove(node);
-        Alert.ofNode(context, node, AlertKind.RESTART_NEEDED).clear();
+        restarts.forget(node, Purpose.REJOIN);
+        new RestartAlert(context, node).clear();
     }
 
-    private Optional<String> restart(String node) {
-        return context.restart().run(context.spec().nodeOrThrow(node));
+    private Need need(String node, String reason) {
+        return new Need(context.spec().nodeOrThrow(node), Purpose.REJOIN, reason);
     }
 
-    /**
-     * @param attempt restarts the node, or returns why it was not restarted
-     */
-    private void restartIfDue(
-            String node, String reason, String option, Supplier<Optional<String>> attempt) {
-        if (!timers.claimIfDue(node, Timers.FOREVER)) {
-            return;
-        }
-        background.execute(() -> {
-            try {
-                Optional<String> problem = attempt.get();
-                LOG.infof(
-                        "restart attempted because the node %s node=%s error=%s",
-                        reason, node, problem.orElse("none"));
-                problem.ifPresent(why -> alert(node, reason, why, option));
-            } finally {
-                timers.postpone(node, RETRY_INTERVAL);
-            }
-        });
+    private void restartIfDue(Need need, boolean reclone) {
+        restarts.startIfDue(
+                need,
+                context.restart(),
+                NodeRestarts.RETRY,
+                () -> {},
+                problem -> problem.ifPresent(why -> alert(need, why, reclone)));
     }
 
-    private void alert(String node, String reason, String why, String option) {
-        Alert.ofNode(context, node, AlertKind.RESTART_NEEDED)
-                .raise(
-                        Severity.WARNING,
-                        "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"
-                                .formatted(node, reason, why, node, option));
+    private void alert(Need need, String why, boolean reclone) {
+        new RestartAlert(context, need.node().name())
+                .raise(Severity.WARNING, need.occasion().toString(), why, reclone);
     }
 }

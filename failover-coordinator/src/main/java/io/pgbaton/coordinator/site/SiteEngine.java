@@ -84,7 +84,7 @@ public final class SiteEngine implements Engine {
         this.activeSite = activeSiteEngines.get();
         this.refusals = new Refusals(context, journalStore);
         this.remoteMaintenance = new StandbySiteMaintenance(site);
-        this.restarts = new OwnRestarts(context, System::nanoTime, Thread::startVirtualThread);
+        this.restarts = new OwnRestarts(context, decider.restarts());
         this.handover = new ActiveSiteHandover(site, restarts);
         this.standbyDuties = new StandbySiteDuties(site, restarts, readiness);
         this.takeover = new StandbySiteTakeover(site, readiness, standbyDuties::findings);

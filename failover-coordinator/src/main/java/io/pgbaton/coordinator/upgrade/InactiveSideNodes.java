@@ -6,15 +6,16 @@ import io.pgbaton.cluster.domain.upgrade.UpgradeProgress.Step;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Need;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts.Purpose;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * so.
  */
 final class InactiveSideNodes {
-
-    private static final Logger LOG = Logger.getLogger(InactiveSideNodes.class);
 
     /**
      * How long a node may send no progress report before it is restarted. A working node reports
@@ -42,9 +41,11 @@ final class InactiveSideNodes {
     private static final Duration POD_START = Duration.ofMinutes(5);
 
     private final Timers timers;
-    private final Function<ClusterSpec, NodeRestart> restarts;
-    private final Executor background;
-    private final Map<Object, String> problems = new ConcurrentHashMap<>();
+    private final Function<ClusterSpec, NodeRestart> methods;
+    private final NodeRestarts restarts;
+
+    /** The failure of each turn's last restart. It still holds while that restart is repeated. */
+    private final Map<Turn, String> problems = new ConcurrentHashMap<>();
 
     /** Identifies the restart that one node needs in one state of an upgrade. */
     private record Turn(String node, String order, MajorUpgrade.State state) {}
@@ -52,14 +53,13 @@ final class InactiveSideNodes {
     /**
      * Creates the manager.
      *
-     * @param restarts returns the way to restart nodes, given a side's cluster file
-     * @param background runs the restarts, which take a long time
+     * @param methods returns the way to restart nodes, given a side's cluster file
      */
     InactiveSideNodes(
-            Timers timers, Function<ClusterSpec, NodeRestart> restarts, Executor background) {
+            Timers timers, Function<ClusterSpec, NodeRestart> methods, NodeRestarts restarts) {
         this.timers = timers;
         this.restarts = restarts;
-        this.background = background;
+        this.methods = methods;
     }
 
     /**
@@ -72,7 +72,7 @@ final class InactiveSideNodes {
             Map<String, UpgradeProgress> reported,
             Step step) {
         List<String> waits = new ArrayList<>();
-        boolean pods = restarts.apply(other).replacesPod();
+        boolean pods = methods.apply(other).replacesPod();
         // A new pod does its part by itself, and Kubernetes restarts one that has failed.
         boolean awaited = pods && step == Step.READY;
         for (ClusterSpec.Node node : other.nodes()) {
@@ -148,16 +148,14 @@ final class InactiveSideNodes {
     private void restart(
             ClusterSpec other, ClusterSpec.Node node, MajorUpgrade upgrade, Duration interval) {
         Turn turn = turn(upgrade, node);
-        if (!timers.claimIfDue(turn, interval)) {
-            return;
-        }
-        background.execute(() -> {
-            Optional<String> problem = restarts.apply(other).run(node);
-            LOG.infof(
-                    "restart attempted for a major upgrade node=%s error=%s",
-                    node.name(), problem.orElse("none"));
-            problem.ifPresentOrElse(why -> problems.put(turn, why), () -> problems.remove(turn));
-        });
+        restarts.startIfDue(
+                new Need(node, Purpose.MAJOR_UPGRADE, turn),
+                methods.apply(other),
+                interval,
+                () -> {},
+                problem ->
+                        problem.ifPresentOrElse(
+                                why -> problems.put(turn, why), () -> problems.remove(turn)));
     }
 
     private static Turn turn(MajorUpgrade upgrade, ClusterSpec.Node node) {

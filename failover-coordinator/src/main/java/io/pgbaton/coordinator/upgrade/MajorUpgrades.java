@@ -140,11 +140,7 @@ public final class MajorUpgrades {
         this.timers = new Timers(nanoTime);
         this.disturbance = new DisturbanceWait(nanoTime);
         this.watch = new InactiveSideWatch(decider, context, timers);
-        this.nodes =
-                new InactiveSideNodes(
-                        timers,
-                        decider::restartOf,
-                        task -> Thread.ofVirtual().name("upgrade-restart").start(task));
+        this.nodes = new InactiveSideNodes(timers, decider::restartOf, decider.restarts());
     }
 
     /**

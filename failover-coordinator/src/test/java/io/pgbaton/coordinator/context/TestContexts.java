@@ -14,6 +14,7 @@ import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.coordinator.recovery.host.CommandRestart;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -52,7 +53,8 @@ public final class TestContexts {
                 moveEtcdLeader,
                 null,
                 new RoutineLogins(System::nanoTime),
-                _ -> true);
+                _ -> true,
+                NodeRestarts.onThreads());
     }
 
     /** Returns a context in which standbys resolve host names themselves. */

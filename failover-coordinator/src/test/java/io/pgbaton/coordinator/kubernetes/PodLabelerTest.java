@@ -14,6 +14,7 @@ import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.context.PoolPods;
 import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderFixture;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,7 +116,8 @@ class PodLabelerTest {
                 host -> {},
                 pods,
                 new RoutineLogins(System::nanoTime),
-                _ -> true);
+                _ -> true,
+                NodeRestarts.onThreads());
     }
 
     private static final class Pods implements NodePods {

@@ -17,6 +17,7 @@ import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,8 +91,8 @@ class InPlaceRestartTest {
     @Test
     void shouldWaitForADeadPrimaryOnlyWhileTheRestartExplainsIt() {
         // Given
-        long longAgo = System.nanoTime() - InPlaceRestart.STARTUP_TIMEOUT.plusSeconds(1).toNanos();
-        RestartRuns.Ended ended = new RestartRuns.Ended(longAgo, Optional.empty());
+        Duration longAgo = InPlaceRestart.STARTUP_TIMEOUT.plusSeconds(1);
+        NodeRestarts.Ended ended = new NodeRestarts.Ended(longAgo, Optional.empty());
 
         // Then
         assertThat(InPlaceRestart.commandFailure(new Verdict.Dead(), Optional.empty())).isEmpty();
@@ -182,6 +183,7 @@ class InPlaceRestartTest {
                                 base.clock(),
                                 pods),
                         fixture.journalStore,
+                        NodeRestarts.onThreads(),
                         NodeActivity.UNOBSERVED,
                         () -> CompletableFuture.completedFuture(starts.now()));
         requestRestart();
@@ -213,6 +215,7 @@ class InPlaceRestartTest {
         return new RollingRestarts(
                 fixture.context,
                 fixture.journalStore,
+                NodeRestarts.onThreads(),
                 NodeActivity.UNOBSERVED,
                 () -> CompletableFuture.completedFuture(starts.now()));
     }

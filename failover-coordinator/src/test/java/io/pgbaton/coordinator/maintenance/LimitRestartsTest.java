@@ -9,6 +9,7 @@ import io.pgbaton.coordinator.domain.evidence.AgedObservation;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
@@ -28,7 +29,9 @@ class LimitRestartsTest {
     private final List<String> restarted = new ArrayList<>();
     private final Map<String, Map<String, AgedObservation>> seen = new HashMap<>();
     private final LimitRestarts restarts =
-            new LimitRestarts(recordingRestarts(decider.context), decider::nanos, Runnable::run);
+            new LimitRestarts(
+                    recordingRestarts(decider.context),
+                    new NodeRestarts(decider::nanos, Runnable::run));
 
     @BeforeEach
     void pauseBothStandbys() {

@@ -18,6 +18,7 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.AlertRouter;
 import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.recovery.Timing;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
 import io.pgbaton.events.Event;
@@ -330,7 +331,8 @@ class RejoinRestartsTest {
                         step -> {},
                         Timing.DEFAULT,
                         new AlertRouter(alerts, reported::add, clock),
-                        clock));
+                        clock),
+                NodeRestarts.onThreads());
     }
 
     /** Returns a topology of epoch 4 with pg2 as the primary. */

@@ -15,6 +15,7 @@ import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.NextStarts;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -322,7 +323,11 @@ class RollingRestartsTest {
     void shouldRefuseWhileANodeCannotBeChecked() {
         // Given: every connection is refused
         restarts =
-                new RollingRestarts(fixture.context, fixture.journalStore, NodeActivity.UNOBSERVED);
+                new RollingRestarts(
+                        fixture.context,
+                        fixture.journalStore,
+                        NodeRestarts.onThreads(),
+                        NodeActivity.UNOBSERVED);
         ask("pg2", false);
 
         // When
@@ -341,6 +346,7 @@ class RollingRestartsTest {
         return new RollingRestarts(
                 fixture.context,
                 fixture.journalStore,
+                NodeRestarts.onThreads(),
                 NodeActivity.UNOBSERVED,
                 () -> CompletableFuture.completedFuture(starts.now()));
     }

@@ -8,6 +8,7 @@ import io.pgbaton.coordinator.context.TestContexts;
 import io.pgbaton.coordinator.decider.FakeDecider;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,8 @@ class OwnRestartsTest {
     private final FakeDecider decider = new FakeDecider();
     private final ScriptedRestart command = new ScriptedRestart();
     private final List<Runnable> running = new ArrayList<>();
-    private final OwnRestarts restarts = new OwnRestarts(context(), decider::nanos, running::add);
+    private final OwnRestarts restarts =
+            new OwnRestarts(context(), new NodeRestarts(decider::nanos, running::add));
 
     @Test
     void shouldRepeatARestartThatFailedInsteadOfAskingForAClone() {

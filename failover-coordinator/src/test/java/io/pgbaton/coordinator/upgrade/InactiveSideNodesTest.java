@@ -11,6 +11,7 @@ import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +30,10 @@ class InactiveSideNodesTest {
     private long nanos;
     private boolean pods;
     private final InactiveSideNodes nodes =
-            new InactiveSideNodes(new Timers(() -> nanos), _ -> restart(), Runnable::run);
+            new InactiveSideNodes(
+                    new Timers(() -> nanos),
+                    _ -> restart(),
+                    new NodeRestarts(() -> nanos, Runnable::run));
 
     @Test
     void shouldNotWaitForANodeThatHasNothingToDelete() {
