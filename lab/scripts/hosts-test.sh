@@ -462,6 +462,8 @@ case_survivor() {
 
 # shellcheck source=lab/scripts/hosts-test-sites.sh
 . "$here/lab/scripts/hosts-test-sites.sh"
+# shellcheck source=lab/scripts/hosts-test-volumes.sh
+. "$here/lab/scripts/hosts-test-volumes.sh"
 # shellcheck source=lab/scripts/hosts-test-watchdog.sh
 . "$here/lab/scripts/hosts-test-watchdog.sh"
 

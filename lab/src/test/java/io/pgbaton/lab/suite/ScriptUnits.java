@@ -78,7 +78,11 @@ final class ScriptUnits {
                                         "kustomize",
                                         KUSTOMIZE,
                                         new MavenTests("kubernetes-pods"))));
-        Stream.of("hosts-test.sh", "hosts-test-sites.sh", "hosts-test-watchdog.sh")
+        Stream.of(
+                        "hosts-test.sh",
+                        "hosts-test-sites.sh",
+                        "hosts-test-volumes.sh",
+                        "hosts-test-watchdog.sh")
                 .map(name -> TextFiles.read(checkout.resolve("lab/scripts").resolve(name)))
                 .flatMap(script -> HOSTS_CASE.matcher(script).results())
                 .forEach(found -> units.add(hosts(found.group(1))));

@@ -35,6 +35,7 @@ record Clone(
         for (int run = 0;
                 run < PostgresTools.BACKUPS && (requested || attempts.allowsOneMore());
                 run++) {
+            tools.requireNotStopped();
             attempts.add(1);
             // The backup's own checkpoint could invalidate a slot that starts at the previous one.
             boolean hasSlot = tools.recreateSlot(slot, false, source, spec);
@@ -44,11 +45,12 @@ record Clone(
                 }
                 return true;
             }
-            if (!tools.acceptsReplicationRole(source, spec)) {
-                // The loss of the source says nothing about the next attempt.
+            if (!tools.acceptsReplicationRole(source, spec) || tools.isStopped()) {
+                // The loss of the source, or a stop, says nothing about the next attempt.
                 attempts.add(-1);
             }
         }
+        tools.requireNotStopped();
         return false;
     }
 }

@@ -4,11 +4,15 @@ import io.pgbaton.cluster.domain.Promise;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** File operations on data directories and their working directories. */
@@ -29,6 +33,27 @@ final class DataFiles {
             }
         } catch (IOException e) {
             throw failure("delete", directory, e);
+        }
+    }
+
+    /** Returns a directory's entries, or none if it does not exist. */
+    static List<Path> list(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw failure("read", directory, e);
+        }
+    }
+
+    /** Lets the owner change a directory's entries, if the directory is read-only. */
+    static void makeWritable(Path directory) throws IOException {
+        if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
+                && !Files.isWritable(directory)) {
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
+            permissions.add(PosixFilePermission.OWNER_WRITE);
+            Files.setPosixFilePermissions(directory, permissions);
         }
     }
 

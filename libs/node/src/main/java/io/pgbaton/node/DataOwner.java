@@ -59,7 +59,9 @@ record DataOwner(int user, int group) {
                             .outputTo(Redirect.INHERIT)
                             .errorsTo(Redirect.INHERIT)
                             .start();
-            return OptionalInt.of(Subprocess.await(again));
+            try (StopDelay _ = new StopDelay(again.toHandle()::destroy)) {
+                return OptionalInt.of(Subprocess.await(again));
+            }
         } catch (IOException e) {
             throw new PreparationException(
                     "cannot switch to the user that owns the data directory: "

@@ -142,7 +142,8 @@ final class DataRelocation {
         sync(data);
         move(work.resolve(VERSION), data);
         sync(data);
-        Files.delete(work);
+        // The source may have had its own lost+found.
+        DataFiles.deleteRecursively(work);
     }
 
     /**

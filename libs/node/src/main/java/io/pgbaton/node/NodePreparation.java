@@ -49,6 +49,7 @@ public final class NodePreparation {
         }
         directory.requireStopped();
         directory.removeCopyMark();
+        Volumes.of(directory.data()).removeUnreadableLostAndFound(directory.data());
         finishFirstCopy(directory);
         if (directory.wasInterrupted()) {
             reportProgress("is resuming an interrupted run");

@@ -98,7 +98,9 @@ final class NodeRejoin {
         }
         report.accept("is becoming a standby of " + primary + " in epoch " + epoch);
         try (RejoinReporter _ =
-                new RejoinReporter(store, Key.rejoining(spec.name(), node), tools::progress)) {
+                        new RejoinReporter(
+                                store, Key.rejoining(spec.name(), node), tools::progress);
+                StopDelay _ = new StopDelay(this::stop)) {
             if (directory.empty()) {
                 return cloneIntoEmptyDirectory(follow, plan);
             }
@@ -106,6 +108,11 @@ final class NodeRejoin {
                     ? rewindOrReclone(follow, plan)
                     : recloneKeepingPreviousData(follow, plan);
         }
+    }
+
+    private void stop() {
+        report.accept("is stopping; a running pg_rewind finishes first");
+        tools.stop();
     }
 
     private Clone cloneOf(Preparation.BecomeStandby follow, ClusterSpec spec) {
@@ -135,12 +142,10 @@ final class NodeRejoin {
         String primary = follow.primary();
         limits.readOwnLimits(directory.data());
         directory.working().moveAside();
-        OldPrimaryData old =
-                new OldPrimaryData(
-                        node, directory.paths().work(), directory.working().volumes(), tools);
+        OldPrimaryData old = new OldPrimaryData(node, directory.paths().work(), tools);
         SiteRecord.BranchPoint left = plan.left();
-        if (lost == null) {
-            // Count only once, because a rewind removes this WAL.
+        if (lost == null && !new ReplacementFlag(directory.paths().work()).exists()) {
+            // Count only once, because a rewind or base backup replaces this WAL.
             lost =
                     (left == null
                                     ? old.countLostWal(plan.known(), follow)
@@ -154,6 +159,7 @@ final class NodeRejoin {
         Rejoin.How how;
         switch (old.rewindOrReclone(
                 follow,
+                directory.working(),
                 cloneOf(follow, spec),
                 options.mayReclone(spec),
                 rewindRetries < REWIND_RETRIES)) {
@@ -173,6 +179,7 @@ final class NodeRejoin {
         }
         List<AutoConf.Setting> settings = new ArrayList<>(settings(plan, follow));
         settings.addAll(limits.reportSettingsToRaise(directory.paths().work()));
+        new ReplacementFlag(directory.paths().work()).remove();
         directory.working().moveIntoPlace(settings);
         recordInEtcd(
                 new Rejoin(
@@ -222,7 +229,7 @@ final class NodeRejoin {
         }
         // An operator may have deleted the remains of an interrupted rewind, but not their flag
         // file.
-        new OldPrimaryData(node, directory.paths().work(), Volumes.NONE, tools).unmark();
+        new ReplacementFlag(directory.paths().work()).remove();
         copy.install(settings(plan, follow));
         recordInEtcd(new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, null, now(), false));
         report.accept(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
@@ -256,8 +263,7 @@ final class NodeRejoin {
             return false;
         }
         directory.replacement().replaceWithStagedCopy();
-        OldPrimaryData old =
-                new OldPrimaryData(node, directory.paths().previousData(), Volumes.NONE, tools);
+        OldPrimaryData old = new OldPrimaryData(node, directory.paths().previousData(), tools);
         lost = old.countLostWal(current.get().known(), follow).orElse(null);
         directory.working().moveIntoPlace(settings(plan, follow));
         recordInEtcd(new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, lost, now(), false));

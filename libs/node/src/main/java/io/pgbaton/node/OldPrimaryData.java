@@ -3,24 +3,19 @@ package io.pgbaton.node;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.operations.rejoin.Preparation;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 
 /**
  * The data directory of an old primary. Counts the WAL that only this node has, and then rewinds or
  * re-clones the directory.
  *
  * @param work the path to which the directory was moved for this work
- * @param volumes its external tablespace and WAL directories
  */
-record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools tools) {
+record OldPrimaryData(String node, Path work, PostgresTools tools) {
 
     /** The result of an attempt to replace the data. */
     sealed interface Result {}
@@ -54,13 +49,21 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools too
 
     /**
      * Makes the data a copy of the primary's, by {@code pg_rewind} if possible and otherwise by a
-     * base backup.
+     * base backup. Remove the {@link ReplacementFlag} before the result is moved into place.
      *
      * @param mayReclone whether a base backup may replace the data without an operator's approval
      * @param mayRetry whether a rewind that fails before it changes the data is tried again
      */
     Result rewindOrReclone(
-            Preparation.BecomeStandby follow, Clone clone, boolean mayReclone, boolean mayRetry) {
+            Preparation.BecomeStandby follow,
+            WorkingData working,
+            Clone clone,
+            boolean mayReclone,
+            boolean mayRetry) {
+        Optional<Rejoin.How> completed = flag().completed(follow.epoch());
+        if (completed.isPresent() && isUnstartedCopy()) {
+            return new Replaced(completed.get());
+        }
         ClusterSpec spec = clone.spec();
         ClusterSpec.Node source = clone.source();
         if (!tools.acceptsReplicationRole(source, spec)) {
@@ -70,7 +73,8 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools too
         boolean rewindable =
                 !follow.cloneOnly()
                         && Files.exists(work.resolve("PG_VERSION"))
-                        && !Files.exists(rewindFlagFile())
+                        && !flag().exists()
+                        && !isUnstartedCopy()
                         && timelines.targetIsRewindable();
         boolean unchanged = false;
         if (rewindable) {
@@ -79,9 +83,9 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools too
                         "is waiting for a checkpoint on %s, which pg_rewind needs on PostgreSQL 15; run CHECKPOINT there, or grant pg_checkpoint to %s"
                                 .formatted(source.name(), spec.credentials().replication().user()));
             }
-            Rewind.Outcome outcome = rewind(source, spec);
+            Rewind.Outcome outcome = rewind(source, spec, working);
             if (outcome == Rewind.Outcome.REWOUND) {
-                return new Replaced(Rejoin.How.REWOUND);
+                return replaced(Rejoin.How.REWOUND, follow);
             }
             unchanged = outcome == Rewind.Outcome.UNCHANGED;
         }
@@ -91,7 +95,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools too
         if (unchanged && mayRetry) {
             return new Retry();
         }
-        if (!mayReclone && hasFiles()) {
+        if (!mayReclone && !flag().isCloning() && hasFiles()) {
             throw new PreparationException(
                     node
                             + " cannot be rewound from "
@@ -104,9 +108,17 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools too
                             + " run the command again with --reclone");
         }
         clone.requireAllowed();
-        volumes.requireOnlyWalFiles();
+        Volumes volumes = working.volumes();
+        Optional<CloneTarget> target = CloneTarget.query(work, volumes, source, spec, tools);
+        if (target.isEmpty()) {
+            return new Waiting(NodeRejoin.noAnswer(source.name()));
+        }
+        target.get().requireWritable();
+        target.get().requireSpace();
         DataRelocation.requireNoMountPointIn(work);
-        mark();
+        tools.requireNotStopped();
+        working.removeOwnFiles();
+        flag().markCloning();
         DataFiles.deleteRecursively(work);
         if (!clone.into(work, volumes)) {
             throw new PreparationException(
@@ -114,8 +126,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools too
                             + source.name()
                             + " failed; run the command again with --reclone");
         }
-        unmark();
-        return new Replaced(Rejoin.How.RECLONED);
+        return replaced(Rejoin.How.RECLONED, follow);
     }
 
     /**
@@ -123,58 +134,49 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools too
      * re-cloning then needs no approval.
      */
     private boolean hasFiles() {
-        try (Stream<Path> files = Files.list(work)) {
-            return files.anyMatch(file -> !DataRelocation.isForeignEntry(file));
-        } catch (NoSuchFileException e) {
-            return false;
-        } catch (IOException e) {
-            throw new PreparationException("cannot read " + work + ": " + e.getMessage(), e);
-        }
+        return DataFiles.list(work).stream().anyMatch(file -> !DataRelocation.isForeignEntry(file));
     }
 
-    private Rewind.Outcome rewind(ClusterSpec.Node source, ClusterSpec spec) {
+    private Rewind.Outcome rewind(ClusterSpec.Node source, ClusterSpec spec, WorkingData working) {
         Rewind rewind = new Rewind(work, tools);
         List<SavedSlot> slots = SavedSlot.of(work);
         if (!rewind.completeCrashRecovery()) {
             return Rewind.Outcome.UNCHANGED;
         }
-        mark();
+        tools.requireNotStopped();
+        working.removeOwnFiles();
+        flag().markRewinding();
         Rewind.Outcome outcome = rewind.run(source, spec);
-        if (outcome == Rewind.Outcome.REWOUND) {
-            slots.forEach(SavedSlot::restore);
-        }
-        if (outcome != Rewind.Outcome.DAMAGED) {
-            unmark();
+        switch (outcome) {
+            case REWOUND -> SavedSlot.replaceAll(work, slots);
+            case UNCHANGED -> {
+                flag().remove();
+                working.restoreOwnFiles();
+            }
+            case DAMAGED -> {}
         }
         return outcome;
     }
 
+    private Replaced replaced(Rejoin.How how, Preparation.BecomeStandby follow) {
+        if (isUnstartedCopy()) {
+            flag().markComplete(how, follow.epoch());
+        } else {
+            flag().remove();
+        }
+        return new Replaced(how);
+    }
+
     /**
-     * Returns the path of a flag file that exists while the data may be incomplete. An interrupted
-     * rewind leaves a mix of both nodes' data, which must not be rewound again (PostgreSQL manual,
-     * pg_rewind). The same applies to an interrupted deletion or base backup.
+     * Returns whether the data is a rewind's or base backup's result on which no server has run. It
+     * cannot be rewound: the crash recovery that precedes a rewind would write WAL on its source's
+     * timeline, where pg_rewind looks for no differences.
      */
-    private Path rewindFlagFile() {
-        return work.resolveSibling(work.getFileName() + "-rewinding");
+    private boolean isUnstartedCopy() {
+        return Files.exists(work.resolve("backup_label"));
     }
 
-    private void mark() {
-        try {
-            DataFiles.writeAndSync(rewindFlagFile(), new byte[0]);
-            DataFiles.sync(Objects.requireNonNull(rewindFlagFile().toAbsolutePath().getParent()));
-        } catch (IOException e) {
-            throw new PreparationException(
-                    "cannot write " + rewindFlagFile() + ": " + e.getMessage(), e);
-        }
-    }
-
-    /** Removes the flag file, because the node has complete data again. */
-    void unmark() {
-        try {
-            Files.deleteIfExists(rewindFlagFile());
-        } catch (IOException e) {
-            throw new PreparationException(
-                    "cannot delete " + rewindFlagFile() + ": " + e.getMessage(), e);
-        }
+    private ReplacementFlag flag() {
+        return new ReplacementFlag(work);
     }
 }

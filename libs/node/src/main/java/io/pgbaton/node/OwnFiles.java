@@ -46,6 +46,9 @@ final class OwnFiles {
                     "tablespace_map.old",
                     "lost+found");
 
+    /** The directories whose content no server needs. A link in their place is the node's own. */
+    private static final Set<String> DISPOSABLE = Set.of("log", "pg_log", "pg_stat_tmp");
+
     private OwnFiles() {}
 
     /**
@@ -66,8 +69,24 @@ final class OwnFiles {
         for (Path file : of(data)) {
             Path to = kept.resolve(file);
             if (large(data.resolve(file)) && !Files.exists(to)) {
-                folderOf(to);
-                Files.move(data.resolve(file), to);
+                move(data.resolve(file), to);
+            }
+        }
+    }
+
+    /**
+     * Removes the node's own files from its data, after they were saved. pg_rewind fails at
+     * read-only files and symbolic links, after it has begun to write. Another user's file replaces
+     * its saved copy, which has lost the owner.
+     */
+    static void remove(Path data, Path kept) throws IOException {
+        moveLargeFiles(data, kept);
+        for (Path file : of(data)) {
+            prepareDirectoryOf(data.resolve(file));
+            if (hasOtherOwner(data, file)) {
+                move(data.resolve(file), kept.resolve(file));
+            } else {
+                Files.delete(data.resolve(file));
             }
         }
     }
@@ -82,17 +101,35 @@ final class OwnFiles {
         }
         if (!smallFiles(kept).isEmpty()) {
             for (Path file : smallFiles(data)) {
-                Files.delete(data.resolve(file));
+                if (!hasOtherOwner(data, file)) {
+                    prepareDirectoryOf(data.resolve(file));
+                    Files.delete(data.resolve(file));
+                }
             }
-            copySmallFiles(kept, data);
         }
         for (Path file : of(kept)) {
             Path to = data.resolve(file);
-            if (large(kept.resolve(file))) {
-                folderOf(to);
-                Files.move(kept.resolve(file), to, StandardCopyOption.REPLACE_EXISTING);
+            if (Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {
+                // The source's directory, in the place of a link.
+                DataFiles.deleteRecursively(to);
+            }
+            if (large(kept.resolve(file)) || hasOtherOwner(kept, file)) {
+                move(kept.resolve(file), to);
+            } else if (!Files.exists(to, LinkOption.NOFOLLOW_LINKS) || !hasOtherOwner(data, file)) {
+                copy(kept.resolve(file), to);
             }
         }
+    }
+
+    private static boolean hasOtherOwner(Path directory, Path file) throws IOException {
+        return !Files.getOwner(directory.resolve(file), LinkOption.NOFOLLOW_LINKS)
+                .equals(Files.getOwner(directory));
+    }
+
+    private static void move(Path from, Path to) throws IOException {
+        prepareDirectoryOf(from);
+        prepareDirectoryOf(to);
+        Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static List<Path> smallFiles(Path directory) throws IOException {
@@ -111,15 +148,16 @@ final class OwnFiles {
                 > MAX_BYTES;
     }
 
-    private static void folderOf(Path file) throws IOException {
+    private static void prepareDirectoryOf(Path file) throws IOException {
         Path directory = file.getParent();
         if (directory != null) {
             Files.createDirectories(directory);
+            DataFiles.makeWritable(directory);
         }
     }
 
     private static void copy(Path from, Path to) throws IOException {
-        folderOf(to);
+        prepareDirectoryOf(to);
         Files.copy(
                 from,
                 to,
@@ -149,7 +187,7 @@ final class OwnFiles {
                             Path path, BasicFileAttributes attributes) {
                         return path.equals(directory)
                                         || !isManagedByPostgres(
-                                                directory.relativize(path), attributes)
+                                                directory, directory.relativize(path))
                                 ? FileVisitResult.CONTINUE
                                 : FileVisitResult.SKIP_SUBTREE;
                     }
@@ -157,7 +195,7 @@ final class OwnFiles {
                     @Override
                     public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
                         Path file = directory.relativize(path);
-                        if (!isManagedByPostgres(file, attributes)) {
+                        if (!isManagedByPostgres(directory, file)) {
                             found.add(file);
                         }
                         return FileVisitResult.CONTINUE;
@@ -167,13 +205,18 @@ final class OwnFiles {
     }
 
     /**
-     * Returns whether PostgreSQL manages this path. Directories and links that begin with pg_ are
-     * PostgreSQL's; regular files with that prefix are configuration.
+     * Returns whether PostgreSQL manages this path. Directories that begin with pg_ are
+     * PostgreSQL's, as are links to them; files with that prefix are configuration.
      */
-    private static boolean isManagedByPostgres(Path file, BasicFileAttributes attributes) {
+    private static boolean isManagedByPostgres(Path data, Path file) {
         String top = file.getName(0).toString();
+        if (DISPOSABLE.contains(top) && Files.isSymbolicLink(data.resolve(top))) {
+            return false;
+        }
         return SERVERS.contains(top)
                 || top.startsWith("pgsql_tmp")
-                || top.startsWith("pg_") && !attributes.isRegularFile();
+                || (top.startsWith("pg_")
+                        && !top.endsWith(".conf")
+                        && !Files.isRegularFile(data.resolve(top)));
     }
 }

@@ -50,6 +50,7 @@ final class PostgresTools {
 
     private final @Nullable Path directory;
     private volatile @Nullable Integer copied;
+    private volatile boolean stopped;
     private volatile String activity = "preparing";
 
     /**
@@ -192,22 +193,47 @@ final class PostgresTools {
             @Nullable String slot,
             ClusterSpec.Node source,
             ClusterSpec spec) {
+        requireNotStopped();
         announce("cloning");
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                program("pg_basebackup"),
-                                "--pgdata=" + work,
-                                "--dbname=" + connection(spec, source),
-                                "--wal-method=stream",
-                                "--checkpoint=fast",
-                                "--progress"));
-        volumes.wal().ifPresent(directory -> command.add("--waldir=" + directory));
+        CloneTarget target = CloneTarget.query(work, volumes, source, spec, this).orElse(null);
+        if (target == null) {
+            return false;
+        }
+        target.requireWritable();
+        List<String> command = new ArrayList<>(List.of(program("pg_basebackup")));
+        command.addAll(target.options());
+        command.addAll(
+                List.of(
+                        "--dbname=" + connection(spec, source),
+                        "--wal-method=stream",
+                        "--checkpoint=fast",
+                        "--progress"));
         if (slot != null) {
             command.addAll(List.of("--slot=" + slot, "--status-interval=1"));
         }
-        volumes.deleteServerFiles();
-        return runBaseBackup(command);
+        target.clear();
+        if (!runBaseBackup(command)) {
+            return false;
+        }
+        target.finish();
+        return true;
+    }
+
+    /** Terminates the running programs, except pg_rewind, which ignores that. */
+    void stop() {
+        stopped = true;
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    /** Call this before long work, and before acting on a program's failure. */
+    void requireNotStopped() {
+        if (stopped) {
+            throw StopDelay.stopped();
+        }
     }
 
     /** Records the work that is beginning, as a phrase for {@link #progress}. */

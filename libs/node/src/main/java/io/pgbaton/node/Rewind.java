@@ -31,6 +31,9 @@ record Rewind(Path data, PostgresTools tools) {
     /** With {@code --progress}, pg_rewind prints this just before its first write [T19]. */
     private static final String BEFORE_FIRST_WRITE = "need to copy";
 
+    /** systemd signals all processes of a unit, and an interrupted rewind destroys the data. */
+    private static final String IGNORING_SIGNALS = "trap '' HUP INT TERM; exec \"$@\"";
+
     /**
      * The {@code restore_command} for pg_rewind, which runs it only for a segment that the
      * directory lacks. It reads 3 MB at a time, because a segment can be larger than a value may
@@ -76,6 +79,10 @@ record Rewind(Path data, PostgresTools tools) {
             boolean rewound =
                     tools.runWithProgress(
                             List.of(
+                                    "sh",
+                                    "-c",
+                                    IGNORING_SIGNALS,
+                                    "sh",
                                     tools.program("pg_rewind"),
                                     "--target-pgdata=" + data,
                                     "--source-server=" + connection,

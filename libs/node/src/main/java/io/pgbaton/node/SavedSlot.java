@@ -51,15 +51,21 @@ final class SavedSlot {
     }
 
     /**
+     * Leaves only these slots in a data directory. If pg_rewind finds nothing to rewind, it keeps
+     * all slots, and they would retain WAL for ever.
+     */
+    static void replaceAll(Path data, List<SavedSlot> saved) {
+        DataFiles.list(data.resolve("pg_replslot")).forEach(DataFiles::deleteRecursively);
+        saved.forEach(SavedSlot::restore);
+    }
+
+    /**
      * Restores the slot atomically, by way of a directory that ends in {@code .tmp}. A server does
      * not start with a partly written slot, but removes such directories.
      */
-    void restore() {
+    private void restore() {
         Path directory = Objects.requireNonNull(file.getParent());
         Path unfinished = directory.resolveSibling(directory.getFileName() + ".tmp");
-        if (Files.exists(file)) {
-            return;
-        }
         try {
             Files.createDirectories(unfinished);
             Files.write(

@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The external directories that a data directory links to: tablespaces and the WAL directory. A
- * base backup requires them to be empty.
+ * The external directories that a data directory links to: tablespaces and the WAL directory.
  *
  * @param tablespaces the tablespace locations
  * @param wal the WAL directory, if it is outside the data directory
@@ -21,14 +20,14 @@ import java.util.stream.Stream;
 record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
 
     /**
-     * Matches the names expected in {@code pg_wal} (PostgreSQL, xlog_internal.h) or at the root of
-     * a file system.
+     * Matches the names that PostgreSQL (xlog_internal.h), WAL-G and pgbaton create in {@code
+     * pg_wal}.
      */
     private static final Pattern LOG =
             Pattern.compile(
-                    "[0-9A-F]{24}(\\.partial|\\.[0-9A-F]{8}\\.backup)?|[0-9A-F]{8}\\.history"
+                    "[0-9A-F]{24}(\\..*)?|[0-9A-F]{8}\\.history"
                             + "|archive_status|summaries|xlogtemp\\.\\d+|RECOVERY(XLOG|HISTORY).*"
-                            + "|\\.wal-g|lost\\+found");
+                            + "|\\.wal-g|walg_data|pgsql_tmp.*");
 
     Volumes {
         tablespaces = List.copyOf(tablespaces);
@@ -127,37 +126,43 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
         }
     }
 
-    /**
-     * Checks that the external WAL directory contains only WAL, because it must be emptied for a
-     * base backup.
-     *
-     * @throws PreparationException if it contains anything else
-     */
-    void requireOnlyWalFiles() {
-        wal.ifPresent(directory ->
-                contents(directory).stream()
-                        .filter(path -> !LOG.matcher(name(path)).matches())
-                        .findFirst()
-                        .ifPresent(path -> {
-                            throw new PreparationException(
-                                    path
-                                            + " is not a WAL file and blocks the base backup; move it elsewhere,"
-                                            + " then run the command again");
-                        }));
+    /** Returns whether a directory's entry is this server's subdirectory of a tablespace. */
+    boolean isOwnTablespaceDirectory(Path entry) {
+        return tablespaces.contains(entry.getParent())
+                && name(entry).startsWith("PG_" + version + "_");
     }
 
-    /** Deletes this server's files in the tablespaces and the external WAL directory. */
+    /**
+     * Deletes this server's files in the tablespaces and the external WAL directory, and leaves all
+     * others.
+     */
     void deleteServerFiles() {
-        requireOnlyWalFiles();
-        for (Path tablespace : tablespaces) {
-            contents(tablespace).stream()
-                    .filter(path -> name(path).startsWith("PG_" + version + "_"))
-                    .forEach(DataFiles::deleteRecursively);
+        Stream.concat(
+                        tablespaces.stream()
+                                .flatMap(tablespace -> DataFiles.list(tablespace).stream())
+                                .filter(this::isOwnTablespaceDirectory),
+                        wal.stream()
+                                .flatMap(directory -> DataFiles.list(directory).stream())
+                                .filter(path -> LOG.matcher(name(path)).matches()))
+                .forEach(DataFiles::deleteRecursively);
+    }
+
+    /**
+     * Removes the empty {@code lost+found} that mkfs leaves to root, from the data directory and
+     * these directories. pg_rewind fails at a directory that it cannot list, on either node. fsck
+     * creates it again when needed.
+     */
+    void removeUnreadableLostAndFound(Path data) {
+        for (Path disk : Stream.concat(Stream.of(data), disks().stream()).toList()) {
+            Path found = disk.resolve("lost+found");
+            try {
+                if (Files.isDirectory(found) && !Files.isReadable(found)) {
+                    Files.delete(found);
+                }
+            } catch (IOException e) {
+                // It has recovered files. A rewind then fails before it writes, and names it.
+            }
         }
-        wal.ifPresent(directory ->
-                contents(directory).stream()
-                        .filter(path -> !name(path).equals("lost+found"))
-                        .forEach(DataFiles::deleteRecursively));
     }
 
     private static List<Path> links(Path directory) throws IOException {
@@ -174,15 +179,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
         return found;
     }
 
-    private static List<Path> contents(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-        } catch (IOException e) {
-            throw new PreparationException("cannot read " + directory + ": " + e, e);
-        }
-    }
-
-    private static String name(Path path) {
+    static String name(Path path) {
         return String.valueOf(path.getFileName());
     }
 }

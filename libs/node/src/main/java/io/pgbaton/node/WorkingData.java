@@ -101,6 +101,26 @@ final class WorkingData {
         }
     }
 
+    /** Removes the node's own files from the data that was moved aside. They stay saved. */
+    void removeOwnFiles() {
+        try {
+            if (Files.exists(paths.work())) {
+                OwnFiles.remove(paths.work(), paths.ownFiles());
+            }
+        } catch (IOException e) {
+            throw DataFiles.failure("remove the node's own files from", paths.work(), e);
+        }
+    }
+
+    /** Undoes {@link #removeOwnFiles}. */
+    void restoreOwnFiles() {
+        try {
+            OwnFiles.restore(paths.ownFiles(), paths.work());
+        } catch (IOException e) {
+            throw DataFiles.failure("restore the node's own files in", paths.work(), e);
+        }
+    }
+
     /** Returns the external tablespace and WAL directories that {@link #moveAside} recorded. */
     Volumes volumes() {
         return Volumes.read(paths.ownFiles().resolve(VOLUMES));

@@ -26,6 +26,7 @@ class BaseBackupTest {
     @BeforeEach
     void theProgramsFolder() {
         tools = new PostgresTools(directory);
+        new ScriptedPrograms(directory).define("psql", ScriptedPrograms.LAYOUT);
     }
 
     @Test

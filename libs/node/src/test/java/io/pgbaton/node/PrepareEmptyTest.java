@@ -40,7 +40,7 @@ class PrepareEmptyTest {
                 .put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW))
                 .put(Key.topology("orders"), Samples.topology());
         data = directory.resolve("data");
-        program("psql", "echo 7");
+        program("psql", ScriptedPrograms.LAYOUT + "echo 7");
         program("pg_basebackup", BACKUP);
     }
 
@@ -96,7 +96,7 @@ class PrepareEmptyTest {
     @Test
     void shouldCreateTheSlotBeforeTheBackupAndRecordTheClone() {
         // Given
-        program("psql", "echo \"$*\" >>calls; echo 7");
+        program("psql", ScriptedPrograms.LAYOUT + "echo \"$*\" >>calls; echo 7");
         program("pg_basebackup", "grep -q '_2_pg3 PHYSICAL' calls || exit\n" + BACKUP);
 
         // When

@@ -82,7 +82,7 @@ class PrepareRejoinTest {
         write("data/base/table", "own");
         write("bin/calls", "");
         programs = new ScriptedPrograms(directory.resolve("bin"));
-        programs.define("psql", PSQL);
+        programs.define("psql", ScriptedPrograms.LAYOUT + PSQL);
         programs.define("pg_rewind", REWIND);
         programs.define("pg_basebackup", BACKUP);
         programs.define("postgres", POSTGRES);
@@ -276,18 +276,92 @@ class PrepareRejoinTest {
     }
 
     @Test
-    void shouldNotDeleteTheDataIfItsWalDirectoryHasOtherFiles() throws IOException {
+    void shouldNotDeleteTheDataUnlessTheBaseBackupCanBeWritten() throws IOException {
         // Given
-        write("wal/notes.txt", "");
-        Files.createSymbolicLink(data.resolve("pg_wal"), directory.resolve("wal"));
         programs.define("pg_rewind", DAMAGING_REWIND);
+        write("space/PG_17_202406281/5/16400", "another server's");
 
         // When
+        write("bin/layout", "17\n0\n" + directory.resolve("space"));
+        prepare(true);
+        write("bin/layout", "17\n" + Long.MAX_VALUE);
         prepare(true);
 
         // Then
-        assertThat(host.messages()).contains("notes.txt is not a WAL file");
+        assertThat(host.messages()).contains("would overwrite", "has room for only");
         assertThat(directory.resolve("data.pgbaton-work/base/table")).hasContent("own");
+        assertThat(calls()).containsExactly("rewind");
+    }
+
+    @Test
+    void shouldNeedNoApprovalToReplaceTheRemainsOfAnInterruptedBaseBackup() throws IOException {
+        // Given
+        new DataDirectory(data).working().moveAside();
+        new ReplacementFlag(directory.resolve("data.pgbaton-work")).markCloning();
+
+        // When
+        int exit = prepare(false);
+
+        // Then
+        assertRejoined(exit, Rejoin.How.RECLONED, "slot", "backup");
+    }
+
+    @Test
+    void shouldUseTheResultOfAnEarlierRewindOnlyInItsEpoch() throws IOException {
+        // Given
+        write("data/base/table", "primary");
+        write("data/backup_label", "BACKUP METHOD: pg_rewind");
+        new DataDirectory(data).working().moveAside();
+        ReplacementFlag flag = new ReplacementFlag(directory.resolve("data.pgbaton-work"));
+        flag.markComplete(Rejoin.How.REWOUND, new Epoch(1));
+        assertThat(prepare(false)).isEqualTo(1);
+        flag.remove();
+        assertThat(prepare(false)).isEqualTo(1);
+
+        // When
+        flag.markComplete(Rejoin.How.REWOUND, SECOND);
+        int exit = prepare(false);
+
+        // Then
+        assertRejoined(exit, Rejoin.How.REWOUND);
+    }
+
+    @Test
+    void shouldHideItsOwnFilesAndLinksFromTheRewind() throws IOException {
+        // Given
+        write("data/server.key", "own");
+        write("etc/pg_hba.conf", "own");
+        write("logs/monday", "own");
+        Files.createSymbolicLink(data.resolve("pg_hba.conf"), directory.resolve("etc/pg_hba.conf"));
+        Files.createSymbolicLink(data.resolve("log"), directory.resolve("logs"));
+        programs.define(
+                "pg_rewind",
+                REWIND
+                        + "set -C; mkdir log && echo other >log/monday && echo other >server.key && echo other >pg_hba.conf");
+
+        // When
+        int exit = prepare(false);
+
+        // Then
+        assertRejoined(exit, Rejoin.How.REWOUND, "rewind");
+        assertThat(data.resolve("server.key")).hasContent("own");
+        assertThat(data.resolve("pg_hba.conf")).isSymbolicLink().hasContent("own");
+        assertThat(data.resolve("log")).isSymbolicLink();
+        assertThat(data.resolve("log/monday")).hasContent("own");
+    }
+
+    @Test
+    void shouldDropItsOldSlotsIfThereIsNothingToRewind() throws IOException {
+        // Given
+        write("data/pg_replslot/pgbaton_1_pg2/state", "slot");
+        programs.define("pg_rewind", "exit 0");
+
+        // When
+        int exit = prepare(false);
+
+        // Then
+        assertThat(exit).isZero();
+        assertThat(data.resolve("pg_replslot")).isEmptyDirectory();
     }
 
     @Test

@@ -17,35 +17,20 @@ class SavedSlotTest {
     @TempDir private Path data;
 
     @Test
-    void shouldRestoreOnlyTheSlotsThatRetainWalForOthers() throws IOException {
+    void shouldKeepOnlyTheSlotsThatRetainWalForOthers() throws IOException {
         // Given
         for (String slot : List.of(SlotNames.OTHER_SITE, DELAYED, DELAYED + ".tmp", "cdc")) {
             write(slot, "state of " + slot);
         }
         List<SavedSlot> saved = SavedSlot.of(data);
-        DataFiles.deleteRecursively(data.resolve("pg_replslot"));
 
         // When
-        saved.forEach(SavedSlot::restore);
+        SavedSlot.replaceAll(data, saved);
 
         // Then
         assertThat(data.resolve("pg_replslot").toFile().list())
                 .containsExactlyInAnyOrder(SlotNames.OTHER_SITE, DELAYED);
         assertThat(state(DELAYED)).hasContent("state of " + DELAYED);
-    }
-
-    @Test
-    void shouldNotOverwriteASlotThatExists() throws IOException {
-        // Given
-        write(DELAYED, "old");
-        List<SavedSlot> saved = SavedSlot.of(data);
-        write(DELAYED, "new");
-
-        // When
-        saved.getFirst().restore();
-
-        // Then
-        assertThat(state(DELAYED)).hasContent("new");
     }
 
     private void write(String slot, String content) throws IOException {

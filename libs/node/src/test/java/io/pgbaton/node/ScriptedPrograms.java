@@ -9,6 +9,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 /** A directory of shell scripts that stand in for PostgreSQL's programs. */
 record ScriptedPrograms(Path bin) {
 
+    /** The part of a psql script that describes a small server without tablespaces. */
+    static final String LAYOUT =
+            "case \"$*\" in *pg_tablespace*) cat layout 2>/dev/null || printf '17\\n0\\n'; exit ;; esac\n";
+
     /** Creates or replaces a program. */
     void define(String name, String script) {
         try {

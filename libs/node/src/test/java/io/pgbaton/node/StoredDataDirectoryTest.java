@@ -151,7 +151,7 @@ class StoredDataDirectoryTest {
         Path work = new DataDirectory(dir.resolve("main")).paths().work();
 
         // When
-        new OldPrimaryData("pg1", work, Volumes.NONE, new PostgresTools(dir)).unmark();
+        new ReplacementFlag(work).remove();
 
         // Then
         assertThat(flag).doesNotExist();

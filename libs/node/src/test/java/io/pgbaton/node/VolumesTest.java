@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how a node's external tablespace and WAL directories are checked and emptied for a base
+ * Tests how a node's external tablespace and WAL directories are checked and cleared for a base
  * backup.
  */
 class VolumesTest {
@@ -29,6 +29,9 @@ class VolumesTest {
         Files.createDirectories(space.resolve("PG_17_202406281/5"));
         Files.createDirectories(space.resolve("PG_16_202307071/5"));
         Files.writeString(log.resolve("000000010000000000000001"), "");
+        Files.writeString(log.resolve("000000010000000000000002.past-fork"), "");
+        Files.createDirectories(log.resolve("walg_data"));
+        Files.createDirectories(log.resolve("invoices"));
         Files.createDirectories(data.resolve("pg_tblspc"));
         Files.createSymbolicLink(data.resolve("pg_tblspc/16400"), space);
         Files.createSymbolicLink(data.resolve("pg_wal"), log);
@@ -42,7 +45,7 @@ class VolumesTest {
 
         // Then
         assertThat(volumes.wal()).isEqualTo(Optional.of(log));
-        assertThat(log).isEmptyDirectory();
+        assertThat(log.toFile().list()).containsExactly("invoices");
         assertThat(space).isDirectoryContaining("glob:**PG_16*");
         assertThat(space).isDirectoryNotContaining("glob:**PG_17*");
     }
@@ -75,20 +78,5 @@ class VolumesTest {
         } finally {
             server.destroyForcibly();
         }
-    }
-
-    @Test
-    void shouldRefuseToEmptyAWalDirectoryThatHasOtherFiles() throws IOException {
-        // Given
-        Path log = Files.createDirectories(directory.resolve("log"));
-        Files.createFile(log.resolve("00000002.history"));
-        Path invoices = Files.createDirectory(log.resolve("invoices"));
-        Volumes volumes = new Volumes(List.of(), Optional.of(log), "17");
-
-        // When / Then
-        assertThatThrownBy(volumes::deleteServerFiles)
-                .isInstanceOf(PreparationException.class)
-                .hasMessageStartingWith(invoices + " is not a WAL file");
-        assertThat(log.resolve("00000002.history")).exists();
     }
 }
