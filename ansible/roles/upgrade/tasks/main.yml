@@ -25,6 +25,13 @@
       changed_when: true
       when: upgrade_is_primary
 
+    # The switchover returns before the old primary is rewound, which needs the programs that the upgrade replaces.
+    - name: Wait until the old primary is a standby
+      ansible.builtin.import_tasks: ready.yml
+      vars:
+        upgrade_wait_seconds: 86400
+      when: upgrade_is_primary
+
     # Upgrading the package restarts PostgreSQL, unless Patroni manages it.
     - name: Upgrade the PostgreSQL package
       ansible.builtin.apt:

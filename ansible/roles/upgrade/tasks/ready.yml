@@ -14,6 +14,6 @@
     upgrade_status.rc == 0
     and (upgrade_status.stdout | from_json).nodes | selectattr('state', 'match', 'streaming') | length
     == pgbaton_local_hosts | difference([(upgrade_status.stdout | from_json).topology.primary | default('')]) | length
-  retries: 90
+  retries: "{{ upgrade_wait_seconds | default(180) // 2 }}"
   delay: 2
   changed_when: false
