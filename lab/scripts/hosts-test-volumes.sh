@@ -12,6 +12,7 @@ on() { pgbaton hosts sh "$1" sh -ec "cd $data 2>/dev/null || cd $data/.. 2>/dev/
 arrange() {
     on "$1" '
         systemctl stop postgresql@17-main
+        rm -rf log keys root.key
         mv pg_wal /srv/wal
         ln -s /srv/wal pg_wal
         install -d -m 700 /srv/wal/lost+found

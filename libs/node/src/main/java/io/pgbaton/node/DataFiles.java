@@ -4,15 +4,12 @@ import io.pgbaton.cluster.domain.Promise;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** File operations on data directories and their working directories. */
@@ -44,16 +41,6 @@ final class DataFiles {
             return List.of();
         } catch (IOException e) {
             throw failure("read", directory, e);
-        }
-    }
-
-    /** Lets the owner change a directory's entries, if the directory is read-only. */
-    static void makeWritable(Path directory) throws IOException {
-        if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
-                && !Files.isWritable(directory)) {
-            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
-            permissions.add(PosixFilePermission.OWNER_WRITE);
-            Files.setPosixFilePermissions(directory, permissions);
         }
     }
 

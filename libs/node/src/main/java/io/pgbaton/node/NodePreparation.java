@@ -50,6 +50,7 @@ public final class NodePreparation {
         directory.requireStopped();
         directory.removeCopyMark();
         Volumes.of(directory.data()).removeUnreadableLostAndFound(directory.data());
+        OwnFiles.makeDirectoriesWritable(directory.data());
         finishFirstCopy(directory);
         if (directory.wasInterrupted()) {
             reportProgress("is resuming an interrupted run");

@@ -10,6 +10,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -75,6 +76,26 @@ final class OwnFiles {
     }
 
     /**
+     * Lets the owner write to the directories that hold the node's own files. pg_basebackup gives
+     * its copy of a directory the source's permissions before it fills it.
+     */
+    static void makeDirectoriesWritable(Path data) {
+        try {
+            for (Path file : of(data)) {
+                for (Path above = file.getParent(); above != null; above = above.getParent()) {
+                    Path directory = data.resolve(above);
+                    Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
+                    if (permissions.add(PosixFilePermission.OWNER_WRITE)) {
+                        Files.setPosixFilePermissions(directory, permissions);
+                    }
+                }
+            }
+        } catch (IOException e) {
+            // The server can start anyway. A rewind or base backup names the directory.
+        }
+    }
+
+    /**
      * Removes the node's own files from its data, after they were saved. pg_rewind fails at
      * read-only files and symbolic links, after it has begun to write. Another user's file replaces
      * its saved copy, which has lost the owner.
@@ -82,7 +103,6 @@ final class OwnFiles {
     static void remove(Path data, Path kept) throws IOException {
         moveLargeFiles(data, kept);
         for (Path file : of(data)) {
-            prepareDirectoryOf(data.resolve(file));
             if (hasOtherOwner(data, file)) {
                 move(data.resolve(file), kept.resolve(file));
             } else {
@@ -102,7 +122,6 @@ final class OwnFiles {
         if (!smallFiles(kept).isEmpty()) {
             for (Path file : smallFiles(data)) {
                 if (!hasOtherOwner(data, file)) {
-                    prepareDirectoryOf(data.resolve(file));
                     Files.delete(data.resolve(file));
                 }
             }
@@ -127,8 +146,7 @@ final class OwnFiles {
     }
 
     private static void move(Path from, Path to) throws IOException {
-        prepareDirectoryOf(from);
-        prepareDirectoryOf(to);
+        createDirectoryOf(to);
         Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -148,16 +166,15 @@ final class OwnFiles {
                 > MAX_BYTES;
     }
 
-    private static void prepareDirectoryOf(Path file) throws IOException {
+    private static void createDirectoryOf(Path file) throws IOException {
         Path directory = file.getParent();
         if (directory != null) {
             Files.createDirectories(directory);
-            DataFiles.makeWritable(directory);
         }
     }
 
     private static void copy(Path from, Path to) throws IOException {
-        prepareDirectoryOf(to);
+        createDirectoryOf(to);
         Files.copy(
                 from,
                 to,
@@ -197,6 +214,15 @@ final class OwnFiles {
                         Path file = directory.relativize(path);
                         if (!isManagedByPostgres(directory, file)) {
                             found.add(file);
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFileFailed(Path path, IOException e)
+                            throws IOException {
+                        if (!isManagedByPostgres(directory, directory.relativize(path))) {
+                            throw e;
                         }
                         return FileVisitResult.CONTINUE;
                     }
