@@ -26,8 +26,9 @@
       when: upgrade_is_primary
 
     # The switchover returns before the old primary is rewound, which needs the programs that the upgrade replaces.
+    # An imported task would overwrite upgrade_status even if it is skipped.
     - name: Wait until the old primary is a standby
-      ansible.builtin.import_tasks: ready.yml
+      ansible.builtin.include_tasks: ready.yml
       vars:
         upgrade_wait_seconds: 86400
       when: upgrade_is_primary
