@@ -25,7 +25,7 @@ arrange() {
     await "both standbys stream" two_standbys
 }
 
-own_files() { on "$1" 'stat --format="%N %U %a" pg_wal log root.key keys/server.key; readlink pg_tblspc/*; cat root.key keys/server.key'; }
+own_files() { on "$1" 'stat --format="%N %U %a" log root.key keys/server.key; readlink pg_wal pg_tblspc/*; cat root.key keys/server.key'; }
 
 history_has() {
     local epoch
@@ -37,7 +37,7 @@ history_has() {
 has_rejoined() {
     await "both standbys stream" two_standbys
     await "$1 is $2" history_has "$1, $2"
-    [[ $(own_files "$1") == "$(<"$hosts/$1.files")" ]] || fail "the files of $1 have changed: $(own_files "$1")"
+    [[ $(own_files "$1") == "$(<"$hosts/$1.files")" ]] || fail "the files of $1 have changed: $(own_files "$1" | diff "$hosts/$1.files" -)"
     [[ $(on "$1" "su postgres -c \"psql -XAt app -c 'select count(*) from pg_replication_slots' -c 'select count(*) from spaced'\"" | xargs) == '0 1000' ]] ||
         fail "$1 has kept a slot, or lacks the rows in the tablespace"
 }
