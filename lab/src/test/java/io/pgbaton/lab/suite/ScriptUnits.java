@@ -40,6 +40,7 @@ final class ScriptUnits {
                     "site", "packaging",
                     "patroni", "patroni",
                     "watchdog", "pgpool",
+                    "volumes", "rejoin",
                     "recovery", "playbook-recovery",
                     "survivor", "playbook-recovery",
                     "sites", "playbook-sites",
