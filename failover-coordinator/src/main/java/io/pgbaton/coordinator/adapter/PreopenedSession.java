@@ -1,10 +1,10 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.cluster.tls.CertificateTerm;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -80,8 +80,8 @@ final class PreopenedSession implements Session {
     }
 
     @Override
-    public @Nullable Instant certificateExpiry() {
-        return current.certificateExpiry();
+    public @Nullable CertificateTerm certificateTerm() {
+        return current.certificateTerm();
     }
 
     @Override

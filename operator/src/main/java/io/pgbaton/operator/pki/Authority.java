@@ -49,7 +49,10 @@ public final class Authority {
     private static final Duration CA_VALIDITY = Duration.ofDays(3650);
     private static final Duration CA_RENEWAL = Duration.ofDays(1000);
     private static final Duration VALIDITY = Duration.ofDays(800);
-    private static final Duration RENEWAL_PERIOD = Duration.ofDays(90);
+
+    /** Longer than the notice of the alert, which thus fires only if the renewal fails. */
+    private static final Duration RENEWAL_PERIOD = Duration.ofDays(120);
+
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
     private static final int DNS_NAME = 2;
 

@@ -1,7 +1,7 @@
 package io.pgbaton.connect.node;
 
+import io.pgbaton.cluster.tls.CertificateTerm;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +59,7 @@ public interface Session extends AutoCloseable {
     /**
      * Returns the expiry time of the server's certificate, or null if the server presented none.
      */
-    default @Nullable Instant certificateExpiry() {
+    default @Nullable CertificateTerm certificateTerm() {
         return null;
     }
 

@@ -2,6 +2,7 @@ package io.pgbaton.connect.postgres;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.tls.CertificateFlaw;
+import io.pgbaton.cluster.tls.CertificateTerm;
 import io.pgbaton.cluster.tls.UnusablePem;
 import io.pgbaton.connect.node.ClientOptions;
 import io.pgbaton.connect.node.ClientOptions.Requirement;
@@ -22,7 +23,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -160,12 +160,10 @@ final class LibpqAttempt {
 
     private Session startUp(SocketChannel channel, MessageStream stream, @Nullable SSLSession tls)
             throws IOException, NodeException {
-        Instant certifiedUntil =
+        CertificateTerm certificate =
                 tls == null
                         ? null
-                        : ((X509Certificate) tls.getPeerCertificates()[0])
-                                .getNotAfter()
-                                .toInstant();
+                        : CertificateTerm.of((X509Certificate) tls.getPeerCertificates()[0]);
         LibpqAuthentication authentication =
                 new LibpqAuthentication(address, login, stream, tls, methodHistory);
         stream.sendStartup(parameters());
@@ -187,8 +185,7 @@ final class LibpqAttempt {
             } else if (message.type() == 'K') {
                 pid = message.body().getInt();
             } else if (message.type() == 'Z') {
-                return LibpqSession.start(
-                        address, stream, () -> close(channel), pid, certifiedUntil);
+                return LibpqSession.start(address, stream, () -> close(channel), pid, certificate);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.pgbaton.connect.postgres;
 
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.tls.CertificateTerm;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.NodeException.Kind;
 import io.pgbaton.connect.node.Rows;
@@ -9,7 +10,6 @@ import io.pgbaton.connect.postgres.MessageStream.Message;
 import io.pgbaton.connect.postgres.MessageStream.ServerError;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +28,7 @@ final class LibpqSession implements Session {
     private final MessageStream stream;
     private final Runnable disconnect;
     private final int backendPid;
-    private final @Nullable Instant certifiedUntil;
+    private final @Nullable CertificateTerm certificate;
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
 
     /** The future for the result of the most recently sent statement. */
@@ -45,12 +45,12 @@ final class LibpqSession implements Session {
             MessageStream stream,
             Runnable disconnect,
             int backendPid,
-            @Nullable Instant certifiedUntil) {
+            @Nullable CertificateTerm certificate) {
         this.address = address;
         this.stream = stream;
         this.disconnect = disconnect;
         this.backendPid = backendPid;
-        this.certifiedUntil = certifiedUntil;
+        this.certificate = certificate;
     }
 
     static Session start(
@@ -58,9 +58,9 @@ final class LibpqSession implements Session {
             MessageStream stream,
             Runnable disconnect,
             int backendPid,
-            @Nullable Instant certifiedUntil) {
+            @Nullable CertificateTerm certificate) {
         LibpqSession session =
-                new LibpqSession(address, stream, disconnect, backendPid, certifiedUntil);
+                new LibpqSession(address, stream, disconnect, backendPid, certificate);
         Thread.startVirtualThread(session::readAnswers);
         return session;
     }
@@ -192,8 +192,8 @@ final class LibpqSession implements Session {
     }
 
     @Override
-    public @Nullable Instant certificateExpiry() {
-        return certifiedUntil;
+    public @Nullable CertificateTerm certificateTerm() {
+        return certificate;
     }
 
     @Override

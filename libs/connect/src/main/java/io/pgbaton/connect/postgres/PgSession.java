@@ -2,6 +2,7 @@ package io.pgbaton.connect.postgres;
 
 import io.netty.channel.Channel;
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.tls.CertificateTerm;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
@@ -16,7 +17,6 @@ import io.vertx.sqlclient.impl.SqlConnectionInternal;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -169,11 +169,11 @@ final class PgSession implements Session {
     }
 
     @Override
-    public @Nullable Instant certificateExpiry() {
+    public @Nullable CertificateTerm certificateTerm() {
         SSLSession tls = socket(connection).sslSession();
         try {
             return tls != null && tls.getPeerCertificates()[0] instanceof X509Certificate shown
-                    ? shown.getNotAfter().toInstant()
+                    ? CertificateTerm.of(shown)
                     : null;
         } catch (SSLPeerUnverifiedException e) {
             return null;

@@ -152,7 +152,7 @@ public final class FitnessReader {
                 logins,
                 new WalRetentionReader(timeout).read(session),
                 new HeadroomReader(timeout).read(session),
-                session.certificateExpiry(),
+                session.certificateTerm(),
                 profile.withAddress(source));
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.readiness;
 
+import io.pgbaton.cluster.tls.CertificateTerm;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param logins the login restrictions on pgbaton's roles
  * @param wal the WAL that it cannot remove
  * @param headroom its remaining connections, WAL senders and transaction IDs
- * @param certifiedUntil when its TLS certificate expires; null if it presented none
+ * @param certificate the term of its TLS certificate; null if it presented none
  * @param profile the properties that are compared between the primary and its standbys
  */
 public record NodeFitness(
@@ -36,7 +37,7 @@ public record NodeFitness(
         Logins logins,
         WalRetention wal,
         Headroom headroom,
-        @Nullable Instant certifiedUntil,
+        @Nullable CertificateTerm certificate,
         NodeProfile profile) {
 
     public NodeFitness {
@@ -105,7 +106,7 @@ public record NodeFitness(
                 logins,
                 WalRetention.UNKNOWN,
                 Headroom.UNLIMITED,
-                certifiedUntil,
+                certificate,
                 profile);
     }
 
@@ -128,7 +129,7 @@ public record NodeFitness(
                 logins,
                 wal,
                 headroom,
-                certifiedUntil,
+                certificate,
                 profile.withAddress(source));
     }
 }

@@ -4,6 +4,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.CommitGuard;
 import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.cluster.spec.Quantity;
+import io.pgbaton.cluster.tls.CertificateTerm;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -42,11 +43,6 @@ public record Readiness(
      * health-monitors do.
      */
     private static final Duration MAX_RECEIVER_TIMEOUT = Duration.ofSeconds(10);
-
-    /**
-     * How long before a certificate expires to warn, leaving enough time to have a new one signed.
-     */
-    private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(14);
 
     public Readiness {
         defects =
@@ -145,13 +141,14 @@ public record Readiness(
                             WalFitness.withDelayedSlotsActive(fitness.wal(), nodes),
                             fitness.settings()));
             found.addAll(fitness.headroom().defects(node.name()));
-            Instant end = fitness.certifiedUntil();
-            if (end != null && end.isBefore(now.plus(EXPIRY_WARNING_PERIOD))) {
+            CertificateTerm term = fitness.certificate();
+            if (term != null && term.expiresSoon(now)) {
                 found.add(
                         ReadinessFinding.weak(
                                 node.name(),
                                 "has a TLS certificate that expires on %s; renew it"
-                                        .formatted(LocalDate.ofInstant(end, ZoneOffset.UTC))));
+                                        .formatted(
+                                                LocalDate.ofInstant(term.end(), ZoneOffset.UTC))));
             }
         }
         return new Readiness(found, unknown);

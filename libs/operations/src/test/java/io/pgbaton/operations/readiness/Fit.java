@@ -1,6 +1,7 @@
 package io.pgbaton.operations.readiness;
 
 import io.pgbaton.cluster.spec.Parameters;
+import io.pgbaton.cluster.tls.CertificateTerm;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class Fit {
     private WalRetention wal = WalRetention.UNKNOWN;
     private Headroom headroom = Headroom.UNLIMITED;
     private @Nullable HbaRules hba = lets("0.0.0.0", "replication", "postgres");
-    private @Nullable Instant certifiedUntil;
+    private @Nullable CertificateTerm certificate;
 
     private Fit(int number) {
         this.number = number;
@@ -120,7 +121,7 @@ public final class Fit {
     }
 
     Fit certified(Instant until) {
-        certifiedUntil = until;
+        certificate = new CertificateTerm(Instant.EPOCH, until, "CN=pgbaton main");
         return this;
     }
 
@@ -137,7 +138,7 @@ public final class Fit {
                 logins,
                 wal,
                 headroom,
-                certifiedUntil,
+                certificate,
                 new Profile(number).inRecovery(inRecovery).build());
     }
 
