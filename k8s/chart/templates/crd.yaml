@@ -283,7 +283,7 @@ spec:
                     mode: { type: string, enum: [automatic, manual, advise], description: Whether a failover is automatic; default automatic. }
                     silence: { type: string, description: How long the primary may be unresponsive; default 3s. }
                     restartGrace: { type: string, description: How long the primary may take to start or stop; default 5s. }
-                    blockAfter: { type: string, description: How long after a failover no automatic one starts; default 15m. }
+                    blockAfter: { type: string, description: How long after each failover no automatic one starts. By default only the third within 15 minutes has that effect. }
                     promotionTimeout: { type: string, description: How long a promotion that is in progress may take; default 1m. }
                     waitForPrimary: { type: string, description: How long a failover waits for the primary if only one standby is left; default 10m. }
                 drain:

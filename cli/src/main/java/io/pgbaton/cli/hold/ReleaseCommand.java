@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         header = "End a hold, or acknowledge a failover, so that failovers can start again.",
         description = {
             "",
-            "After an automatic failover, the cluster is on hold for failover.blockAfter; this command also ends"
+            "Repeated failovers put the cluster on hold too (failover.blockAfter); this command also ends"
                     + " that hold. If there is no hold, the command reports that and exits with status 0."
         },
         footer = {
@@ -68,7 +68,7 @@ public final class ReleaseCommand extends OperationCommand {
 
     private static String describeRelease(String cluster, Hold hold) {
         return switch (hold.kind()) {
-            case OPERATOR ->
+            case OPERATOR, FLEET_BUDGET ->
                     "cluster "
                             + cluster
                             + " released; the hold was set by "
@@ -76,11 +76,6 @@ public final class ReleaseCommand extends OperationCommand {
                             + ": "
                             + hold.reason();
             case AFTER_FAILOVER -> "cluster " + cluster + " released: the failover is acknowledged";
-            case FLEET_BUDGET ->
-                    "cluster "
-                            + cluster
-                            + " released; the hold was set by the fleet-wide failover budget: "
-                            + hold.reason();
         };
     }
 }

@@ -256,11 +256,7 @@ final class StatusText {
                         ? "until released"
                         : "until " + Times.until(hold.until(), status.at());
         return switch (hold.kind()) {
-            case FLEET_BUDGET ->
-                    "by the fleet-wide failover budget: "
-                            + hold.reason()
-                            + "; the cause may be pgbaton's own network; run pgbaton release, or pgbaton failover --force";
-            case OPERATOR ->
+            case OPERATOR, FLEET_BUDGET ->
                     "by "
                             + hold.author()
                             + " "

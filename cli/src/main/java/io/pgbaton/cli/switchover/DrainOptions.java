@@ -39,11 +39,15 @@ final class DrainOptions {
         if (timeout == null) {
             return terminate ? new SwitchoverRequest.Drain(DEFAULT.toMillis(), true) : null;
         }
+        requireInRange(timeout);
+        return new SwitchoverRequest.Drain(timeout.toMillis(), terminate);
+    }
+
+    static void requireInRange(Duration timeout) {
         if (timeout.compareTo(DEFAULT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
             throw new UsageException(
                     "--drain-timeout must be between %s and %s"
                             .formatted(Quantity.format(DEFAULT), Quantity.format(MAX_TIMEOUT)));
         }
-        return new SwitchoverRequest.Drain(timeout.toMillis(), terminate);
     }
 }

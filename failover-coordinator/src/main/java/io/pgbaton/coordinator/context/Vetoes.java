@@ -69,7 +69,7 @@ public final class Vetoes {
         private Forecast.Succession toNoSuccessor() {
             boolean intended =
                     switch (veto) {
-                        case NOT_AUTOMATIC, ON_HOLD, FLEET_BUDGET -> true;
+                        case NOT_AUTOMATIC, ON_HOLD -> true;
                         default -> false;
                     };
             String why =
@@ -84,36 +84,29 @@ public final class Vetoes {
     }
 
     /**
-     * Returns the first veto that applies, or empty if a failover may start. Puts the cluster on
-     * hold if the fleet budget is exceeded.
+     * Returns the first veto that applies, or empty if a failover may start.
      *
      * @param failingFor how long the primary has been failing
      */
-    public Optional<Objection> firstVetoOrHold(
+    public Optional<Objection> firstVeto(
             Topology topology, Judgement judgement, Evidence evidence, Duration failingFor) {
-        Optional<Objection> found =
-                firstVeto(topology, judgement, evidence)
-                        .or(() -> delay(topology, judgement, evidence, failingFor));
-        if (found.isPresent()) {
-            return found;
-        }
-        Optional<String> exceeded = fleet.exceeded(failover(topology, judgement));
-        exceeded.ifPresent(this::freeze);
-        return exceeded.map(why -> Objection.of(Veto.FLEET_BUDGET, why));
+        return lastingVeto(topology, judgement, evidence)
+                .or(() -> delay(topology, judgement, evidence, failingFor))
+                .or(() ->
+                        fleet.exceeded(failover(topology, judgement))
+                                .map(why -> Objection.of(Veto.FLEET_BUDGET, why)));
     }
 
     /**
-     * Returns whether a failover would start if the primary were declared failed now. Has no side
-     * effects. Returns false if the primary may acknowledge commits alone (n = 0), because nothing
-     * would then show that it is cut off.
+     * Returns whether a failover would start if the primary were declared failed now. Returns false
+     * if the primary may acknowledge commits alone (n = 0), because nothing would then show that it
+     * is cut off.
      */
     public boolean wouldAllowFailover(
             Topology topology, Judgement judgement, Evidence evidence, Duration failingFor) {
         return Quorum.rules(topology, journalStore.epochs()).stream()
                         .allMatch(QuorumRule::synchronous)
-                && firstVeto(topology, judgement, evidence).isEmpty()
-                && delay(topology, judgement, evidence, failingFor).isEmpty()
-                && fleet.exceeded(failover(topology, judgement)).isEmpty();
+                && firstVeto(topology, judgement, evidence, failingFor).isEmpty();
     }
 
     private Optional<Objection> delay(
@@ -126,20 +119,18 @@ public final class Vetoes {
                 .map(delay -> new Objection(delay.veto(), delay.text(), delay.nodes()));
     }
 
-    /**
-     * Returns the first veto that applies, without checking the fleet budget. Has no side effects.
-     */
-    private Optional<Objection> firstVeto(
+    /** Returns the first veto that applies, apart from the delays and the fleet budget. */
+    private Optional<Objection> lastingVeto(
             Topology topology, Judgement judgement, Evidence evidence) {
         if (context.spec().failover().mode() != ClusterSpec.Mode.AUTOMATIC) {
             return Optional.of(advised(topology, evidence));
         }
         Optional<Hold> hold = journalStore.requests().holdInForce(now());
         if (hold.isPresent()) {
-            boolean fleets = hold.get().kind() == Hold.Kind.FLEET_BUDGET;
+
             return Optional.of(
                     Objection.of(
-                            fleets ? Veto.FLEET_BUDGET : Veto.ON_HOLD,
+                            Veto.ON_HOLD,
                             "set by " + hold.get().author() + ", " + hold.get().reason()));
         }
         String primary = topology.primary();
@@ -168,7 +159,7 @@ public final class Vetoes {
      */
     public Forecast.Succession succession(Topology topology, Evidence evidence) {
         Judgement judgement = Judge.judge(context.spec(), topology, evidence);
-        Optional<Objection> objection = firstVeto(topology, judgement, evidence);
+        Optional<Objection> objection = lastingVeto(topology, judgement, evidence);
         if (objection.isPresent()) {
             return objection.get().toNoSuccessor();
         }
@@ -197,20 +188,6 @@ public final class Vetoes {
                 DryCheck.successors(context.spec(), rules, revocable, primary));
     }
 
-    /**
-     * Releases a hold that the fleet budget has set. Call this method when the primary is seen
-     * healthy.
-     */
-    public void releaseFleetHold() {
-        if (journalStore
-                .requests()
-                .hold()
-                .filter(h -> h.kind() == Hold.Kind.FLEET_BUDGET)
-                .isPresent()) {
-            journalStore.requests().hold(null);
-        }
-    }
-
     private Objection advised(Topology topology, Evidence evidence) {
         Advice advice =
                 Advice.of(
@@ -223,10 +200,6 @@ public final class Vetoes {
                 Veto.NOT_AUTOMATIC,
                 "failover.mode is " + mode + ": " + advice.text(),
                 advice.nodes());
-    }
-
-    private void freeze(String why) {
-        journalStore.requests().hold(new Hold(Hold.Kind.FLEET_BUDGET, "pgbaton", why, now(), null));
     }
 
     /** Describes the failover that would start now, as the fleet budget counts it. */

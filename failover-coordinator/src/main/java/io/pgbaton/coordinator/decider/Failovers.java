@@ -143,7 +143,7 @@ final class Failovers {
     Optional<Outcome> begin(Topology topology, Judgement judgement, Evidence evidence) {
         String label = judgement.verdict().label();
         Optional<Vetoes.Objection> objection =
-                vetoes.firstVetoOrHold(topology, judgement, evidence, failingFor(topology));
+                vetoes.firstVeto(topology, judgement, evidence, failingFor(topology));
         if (objection.isPresent()) {
             Vetoes.Objection refused = objection.get();
             refusals.report(
@@ -164,10 +164,5 @@ final class Failovers {
     /** Returns the nodes that could replace the primary if the vantages reported this evidence. */
     Forecast.Succession succession(Topology topology, Evidence evidence) {
         return vetoes.succession(topology, evidence);
-    }
-
-    /** Releases a hold that the fleet budget has set, because the primary is serving clients. */
-    void releaseFleetHold() {
-        vetoes.releaseFleetHold();
     }
 }

@@ -281,7 +281,7 @@ final class StreamingEngine implements ActiveSiteEngine {
             if (!requests.wasPolicySwitchoverBlocked()) {
                 outcomes.clearRefusal();
             }
-            failovers.releaseFleetHold();
+
             maintenance.maintainWhileServing(topology, evidence, outcomes.primaryChangedRecently());
         } else if (failovers.vetoed()) {
             maintenance.repairStandbysAndRule(topology, evidence);

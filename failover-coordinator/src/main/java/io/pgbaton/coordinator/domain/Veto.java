@@ -13,8 +13,7 @@ public enum Veto {
     ON_HOLD("the cluster is on hold", "pgbaton release"),
     NOT_AUTOMATIC("failover.mode is not automatic", "pgbaton failover --force --reason TEXT"),
     FLEET_BUDGET(
-            "the cluster is on hold because the fleet budget for failovers is used up, which may indicate a"
-                    + " network problem",
+            "the failover waits for its turn, because many clusters have just failed over",
             "pgbaton failover --force --reason TEXT"),
     TOO_FEW_REVOKED(
             "too few voters could be revoked to prove that no acknowledged commit would be lost"),

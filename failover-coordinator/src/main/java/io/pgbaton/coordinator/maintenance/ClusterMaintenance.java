@@ -61,7 +61,12 @@ public final class ClusterMaintenance implements AutoCloseable {
             parameters.maintain(new Promise(topology.epoch(), journalStore.token()));
             localTopologies.maintain(topology, journalStore.token(), evidence);
         }
-        restarts.restartNodesThatMustRejoin(topology, evidence, maintenance.diverged());
+        restarts.restartNodesThatMustRejoin(
+                topology,
+                evidence,
+                maintenance.diverged(),
+                journalStore::epochs,
+                journalStore.requests().switchover());
     }
 
     /** Repoints standbys that do not follow the primary, and keeps the quorum rule up to date. */

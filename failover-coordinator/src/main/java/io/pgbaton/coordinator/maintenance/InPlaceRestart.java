@@ -28,8 +28,7 @@ final class InPlaceRestart {
     /** How long a restart that makes progress may prevent a failover. */
     static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
-    /** pgbaton-hand-over recognizes the hold by this name. */
-    static final String AUTHOR = "pgbaton restart";
+    static final String AUTHOR = Hold.RESTART_AUTHOR;
 
     private final Requests requests;
     private final RecoveryContext context;

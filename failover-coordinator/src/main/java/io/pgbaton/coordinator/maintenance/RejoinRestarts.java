@@ -6,6 +6,8 @@ import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.alert.Severity;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
@@ -15,19 +17,25 @@ import io.pgbaton.coordinator.recovery.host.NodeRestarts;
 import io.pgbaton.coordinator.recovery.host.NodeRestarts.Need;
 import io.pgbaton.coordinator.recovery.host.NodeRestarts.Purpose;
 import io.pgbaton.events.NodeState;
+import io.pgbaton.operations.rejoin.ReclonePolicy;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Restarts a fenced old primary that is still running, or a standby that cannot follow the primary
  * with its current data, so that {@code pgbaton node prepare} rebuilds it as a standby. Raises an
- * alert if no restart is possible, if the restart fails, or if {@code rejoin.reclone} does not
- * allow replacing the standby's data.
+ * alert if no restart is possible, if the restart fails, or if {@link ReclonePolicy} does not allow
+ * replacing the standby's data.
  */
 final class RejoinRestarts {
+
+    /** How long a node has to begin its shutdown after it has handed over for a stop. */
+    private static final Duration STOP_GRACE = Duration.ofMinutes(1);
 
     private final RecoveryContext context;
     private final NodeRestarts restarts;
@@ -62,21 +70,31 @@ final class RejoinRestarts {
      *
      * @param offLine the standbys that are recorded as having diverged from the primary, or as
      *     needing WAL that is gone
+     * @param epochs all recorded epochs
+     * @param last the latest switchover request
      */
-    void restartNodesThatMustRejoin(Topology topology, Evidence evidence, Set<String> offLine) {
+    void restartNodesThatMustRejoin(
+            Topology topology,
+            Evidence evidence,
+            Set<String> offLine,
+            Supplier<List<EpochRecord>> epochs,
+            Optional<SwitchoverRequest> last) {
         for (ClusterSpec.Node node : context.spec().nodes()) {
             NodeState state = evidence.state(node.name()).orElse(null);
             if (state == null || node.name().equals(topology.primary())) {
                 continue;
             }
             if (fenced(state)) {
-                restart(node, RestartReason.FENCED);
+                if (last.filter(request -> isBeingStopped(node.name(), request, topology))
+                        .isEmpty()) {
+                    restart(node, RestartReason.FENCED);
+                }
             } else if (StreamingStandbys.follows(context.spec(), topology, node.name(), state)) {
                 // A later problem is unrelated, and need not wait for the retry interval.
                 restarts.forget(node.name(), Purpose.REJOIN);
                 new RestartAlert(context, node.name()).clear();
             } else if (state.inRecovery() && offLine.contains(node.name())) {
-                restart(node, RestartReason.OFF_LINE);
+                restartToReclone(node, state, epochs.get());
             }
         }
     }
@@ -108,9 +126,36 @@ final class RejoinRestarts {
             } else if (wasChosen(node.name(), sealed, epochs) && !state.inRecovery()) {
                 restart(node, RestartReason.HALF);
             } else if (state.inRecovery() && offLine) {
-                restart(node, RestartReason.OFF_LINE);
+                restartToReclone(node, state, epochs);
             }
         }
+    }
+
+    /** Returns whether a restart would cancel the stop for which the node has just handed over. */
+    private boolean isBeingStopped(String node, SwitchoverRequest request, Topology topology) {
+        SwitchoverReport report = request.report();
+        return request.precedesStop()
+                && report != null
+                && report.from().equals(node)
+                && topology.epoch().equals(request.epoch())
+                && context.clock().instant().isBefore(topology.since().plus(STOP_GRACE));
+    }
+
+    private void restartToReclone(
+            ClusterSpec.Node node, NodeState state, Collection<EpochRecord> epochs) {
+        Optional<String> objection =
+                new ReclonePolicy(context.spec(), epochs)
+                        .objection(node.name(), null, state::timeline);
+        if (objection.isEmpty()) {
+            restart(node, RestartReason.OFF_LINE);
+        } else if (!restarts.isRestarting(node.name())) {
+            alert(node, RestartReason.OFF_LINE, objection.get());
+        }
+    }
+
+    private void alert(ClusterSpec.Node node, RestartReason reason, String why) {
+        new RestartAlert(context, node.name())
+                .raise(Severity.WARNING, reason.reported, why, reason.reclone);
     }
 
     private static boolean wasChosen(String node, Topology sealed, Collection<EpochRecord> epochs) {
@@ -127,17 +172,7 @@ final class RejoinRestarts {
     }
 
     private void restart(ClusterSpec.Node node, RestartReason reason) {
-        boolean asks = context.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
-        Consumer<String> alert =
-                why ->
-                        new RestartAlert(context, node.name())
-                                .raise(Severity.WARNING, reason.reported, why, reason.reclone);
-        if (reason == RestartReason.OFF_LINE && asks) {
-            if (!restarts.isRestarting(node.name())) {
-                alert.accept("rejoin.reclone is set to ask in the cluster file");
-            }
-            return;
-        }
+        boolean asks = context.spec().rejoin().reclone() == ClusterSpec.Reclone.ASK;
         Optional<String> waiting =
                 Optional.of(
                                 "rejoin.reclone is set to ask, so pgbaton node prepare is waiting on that host")
@@ -147,6 +182,6 @@ final class RejoinRestarts {
                 context.restart(),
                 NodeRestarts.RETRY,
                 () -> {},
-                problem -> problem.or(() -> waiting).ifPresent(alert));
+                problem -> problem.or(() -> waiting).ifPresent(why -> alert(node, reason, why)));
     }
 }

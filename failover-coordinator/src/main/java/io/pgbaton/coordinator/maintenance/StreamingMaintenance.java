@@ -21,6 +21,7 @@ import io.pgbaton.coordinator.domain.evidence.StreamingStandbys;
 import io.pgbaton.coordinator.identity.DuplicateStandbys;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.recovery.ArchiveAccess;
 import io.pgbaton.coordinator.recovery.FollowerRepair;
 import io.pgbaton.coordinator.recovery.NotRepointed;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -72,6 +73,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final HeldStandbys held;
     private final DelayedSlots slots = new DelayedSlots();
     private final ArchiveSlots archiveSlots = new ArchiveSlots();
+    private final ArchiveCatchUps catchUps = new ArchiveCatchUps(System::nanoTime);
     private final WalSwitch walSwitch = new WalSwitch();
     private final ReplicationLoginChange logins = new ReplicationLoginChange();
     private final ReceiverTimeouts receiverTimeouts = new ReceiverTimeouts(System::nanoTime);
@@ -168,6 +170,7 @@ public final class StreamingMaintenance implements AutoCloseable {
             }
         }
         maintainReceiverTimeouts(promise, topology.primary(), following, evidence);
+        endCatchUps(promise, following, evidence);
         Set<String> heldOnLine = held.notDiverged(topology.epoch());
         heldOnLine.forEach(journalStore::removeFromRecloneLists);
         left.keySet().removeAll(heldOnLine);
@@ -250,6 +253,44 @@ public final class StreamingMaintenance implements AutoCloseable {
                                         context.withDialer(routineDialer).access(promise),
                                         name,
                                         lagging));
+            }
+        }
+    }
+
+    /** A standby that the archive does not help needs a base backup. */
+    private void endCatchUps(Promise promise, Set<String> following, Evidence evidence) {
+        for (ClusterSpec.Node declared : context.spec().nodes()) {
+            String node = declared.name();
+            ArchiveCatchUps.End end =
+                    catchUps.due(
+                            node,
+                            promise.epoch(),
+                            evidence.state(node).orElse(null),
+                            following.contains(node));
+            if (end != null && context.spec().backup() != null) {
+                tasks.runInBackground(
+                        "catch-up-" + node,
+                        SLOT_CHECK_INTERVAL,
+                        () -> {
+                            try {
+                                if (new ArchiveAccess(
+                                                        context.withDialer(routineDialer)
+                                                                .access(promise),
+                                                        node)
+                                                .disable()
+                                        && end == ArchiveCatchUps.End.STALLED) {
+                                    LOG.warnf(
+                                            "the archive lacks WAL that a standby needs node=%s",
+                                            node);
+                                    left.put(node, promise.epoch());
+                                }
+                                catchUps.markEnded(node, end);
+                            } catch (NodeException e) {
+                                LOG.debugf(
+                                        "cannot end the catch-up from the archive node=%s cause=%s",
+                                        node, e.getMessage());
+                            }
+                        });
             }
         }
     }

@@ -4,7 +4,6 @@ import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.node.SlotInvalidation;
 import io.pgbaton.connect.node.Sql;
 
@@ -17,9 +16,9 @@ import io.pgbaton.connect.node.Sql;
 record LostSlot(NodeAccess access, QuorumRule rule) {
 
     /**
-     * Returns whether the standby must be re-cloned, because its slot is invalidated and it has no
-     * {@code restore_command}. If it has one, drops the invalidated slot so that it can be
-     * recreated, and returns false.
+     * Returns whether the standby must be re-cloned, because its slot is invalidated and it cannot
+     * read the archive. If it can, drops the invalidated slot so that it can be recreated, and
+     * returns false.
      */
     boolean needsRecloneElseDropSlot(ControlSession primary, String node) throws NodeException {
         String slot = Sql.literal(SlotNames.of(rule.epoch(), node));
@@ -31,11 +30,8 @@ record LostSlot(NodeAccess access, QuorumRule rule) {
         if (!primary.execute(lost).isTrue()) {
             return false;
         }
-        try (Session standby = access.openUnlocked(node)) {
-            String archive = "select current_setting('restore_command') <> ''";
-            if (!standby.query(archive, access.timing().step()).isTrue()) {
-                return true;
-            }
+        if (!new ArchiveAccess(access, node).enable()) {
+            return true;
         }
         primary.execute("select pg_drop_replication_slot(" + slot + ")");
         return false;

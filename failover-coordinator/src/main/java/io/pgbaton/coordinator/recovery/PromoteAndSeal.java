@@ -328,7 +328,14 @@ public final class PromoteAndSeal {
                                         .orElse(Set.of()));
         Journal done = times.addTo(journal).withPhase(RecoveryPhase.DONE);
         journalStore.seal(
-                topology, done, EpochRecord.Outcome.SEALED, Sealing.hold(context, journal));
+                topology,
+                done,
+                EpochRecord.Outcome.SEALED,
+                Sealing.hold(
+                        context.spec().failover(),
+                        journal,
+                        journalStore.epochs(),
+                        context.clock().instant()));
         journalStore.markForReclone(topology.epoch(), followers.diverged());
         Instant sealed = context.clock().instant();
         Sealing.publish(context, topology, journal, times.millis(), followers.toRejoin(), sealed);

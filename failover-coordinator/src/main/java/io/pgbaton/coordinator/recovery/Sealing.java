@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.recovery;
 
+import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.QuorumRule;
@@ -9,9 +10,11 @@ import io.pgbaton.events.RecoveryCompleted;
 import io.pgbaton.events.TopologyChanged;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the topology, the hold and the events that result from sealing an epoch. */
@@ -23,6 +26,8 @@ public final class Sealing {
      */
     private static final Duration MIN_REPORTED_STEP = Duration.ofMillis(100);
 
+    private static final int FAILOVERS_BEFORE_HOLD = 3;
+
     private Sealing() {}
 
     /** Returns a topology in which the given quorum rule applies from now on. */
@@ -33,21 +38,44 @@ public final class Sealing {
     }
 
     /**
-     * Returns the hold that blocks automatic failovers for {@code failover.blockAfter} after a
-     * failover. Returns null after a switchover, or if that setting is zero.
+     * Returns the hold that blocks automatic failovers after this recovery, or null if there is
+     * none.
+     *
+     * @param epochs all recorded epochs, in which this recovery is not sealed yet
      */
-    static @Nullable Hold hold(RecoveryContext context, Journal journal) {
-        Duration block = context.spec().failover().blockAfter();
-        if (journal.kind() != Journal.Kind.FAILOVER || block.isZero()) {
+    static @Nullable Hold hold(
+            ClusterSpec.Failover settings,
+            Journal journal,
+            Collection<EpochRecord> epochs,
+            Instant now) {
+        if (journal.kind() != Journal.Kind.FAILOVER || settings.holdDuration().isZero()) {
             return null;
         }
-        Instant now = context.clock().instant();
+        String reason = "failed over to epoch " + journal.epoch();
+        if (settings.blockAfter() == null) {
+            long recent = 1 + countFailovers(epochs, now.minus(ClusterSpec.Failover.REPEAT_WINDOW));
+            if (recent < FAILOVERS_BEFORE_HOLD) {
+                return null;
+            }
+            reason +=
+                    ", which makes %d failovers within %d minutes"
+                            .formatted(recent, ClusterSpec.Failover.REPEAT_WINDOW.toMinutes());
+        }
         return new Hold(
                 Hold.Kind.AFTER_FAILOVER,
                 "pgbaton",
-                "failed over to epoch " + journal.epoch(),
+                reason,
                 now,
-                now.plus(block));
+                now.plus(settings.holdDuration()));
+    }
+
+    private static long countFailovers(Collection<EpochRecord> epochs, Instant since) {
+        return epochs.stream()
+                .filter(record -> record.outcome() == EpochRecord.Outcome.SEALED)
+                .flatMap(record -> Stream.ofNullable(record.journal()))
+                .filter(ended ->
+                        ended.kind() == Journal.Kind.FAILOVER && ended.began().isAfter(since))
+                .count();
     }
 
     /** Publishes the new topology, and the event that the recovery has completed. */

@@ -148,7 +148,7 @@ public final class PolicySwitchovers {
      * refused has not, so the minimum interval applies.
      */
     private Optional<Objection> tooSoonObjection(SwitchoverRequest last) {
-        Duration block = context.spec().failover().blockAfter();
+        Duration block = context.spec().failover().holdDuration();
         Duration rest =
                 last.epoch() == null || block.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : block;
         if (last.because() == null || now().isAfter(last.asked().plus(rest))) {

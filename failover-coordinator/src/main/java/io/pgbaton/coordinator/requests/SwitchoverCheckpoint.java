@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.requests;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.node.Sql;
@@ -25,10 +26,14 @@ final class SwitchoverCheckpoint {
     /** The longest wait for both checkpoints. */
     static final Duration LIMIT = Duration.ofMinutes(1);
 
+    /** The limit before a stop, because a host that shuts down may soon lose its power. */
+    private static final Duration LIMIT_BEFORE_STOP = Duration.ofSeconds(10);
+
     /** The wait after which the requester is shown that the request has been picked up. */
     static final Duration PROGRESS_DELAY = Duration.ofSeconds(2);
 
     private final String request;
+    private final Duration limit;
     private final Epoch epoch;
     private final SwitchoverReport report;
     private final LongSupplier nanoTime;
@@ -42,8 +47,12 @@ final class SwitchoverCheckpoint {
      * @param nanoTime a monotonic clock
      */
     SwitchoverCheckpoint(
-            NodeAccess access, String request, SwitchoverReport report, LongSupplier nanoTime) {
-        this.request = request;
+            NodeAccess access,
+            SwitchoverRequest request,
+            SwitchoverReport report,
+            LongSupplier nanoTime) {
+        this.request = request.id();
+        this.limit = request.precedesStop() ? LIMIT_BEFORE_STOP : LIMIT;
         this.epoch = access.promise().epoch();
         this.report = report;
         this.nanoTime = nanoTime;
@@ -62,7 +71,7 @@ final class SwitchoverCheckpoint {
 
     /** Returns whether the switchover should still wait. */
     boolean isRunning() {
-        return thread.isAlive() && elapsed().compareTo(LIMIT) < 0;
+        return thread.isAlive() && elapsed().compareTo(limit) < 0;
     }
 
     boolean isSlow() {
@@ -76,7 +85,7 @@ final class SwitchoverCheckpoint {
                         "checkpoint",
                         true,
                         "waiting up to %d s for checkpoints on %s and %s, while clients keep working"
-                                .formatted(LIMIT.toSeconds(), report.from(), report.to())));
+                                .formatted(limit.toSeconds(), report.from(), report.to())));
     }
 
     private Duration elapsed() {

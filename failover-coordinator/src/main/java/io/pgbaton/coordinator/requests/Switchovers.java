@@ -240,7 +240,7 @@ final class Switchovers {
         }
         // A primary that is not healthy may have a full disk, on which a checkpoint can crash it.
         if (checkpoint == null && healthy) {
-            checkpoint = new SwitchoverCheckpoint(access(topology), request.id(), report, nanoTime);
+            checkpoint = new SwitchoverCheckpoint(access(topology), request, report, nanoTime);
             return Optional.empty();
         }
         RecoveryContext paced = context.pacedFor(evidence);

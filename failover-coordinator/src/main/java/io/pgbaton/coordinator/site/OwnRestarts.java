@@ -2,7 +2,6 @@ package io.pgbaton.coordinator.site;
 
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.alert.Severity;
-import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.maintenance.RestartAlert;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.host.NodeRestarts;
@@ -33,8 +32,12 @@ final class OwnRestarts {
         restartIfDue(need(node, FENCED), false);
     }
 
-    /** Restarts a standby that cannot follow the remote primary with its current data. */
-    void restartDiverged(String node, Rejoin.How repair) {
+    /**
+     * Restarts a standby that cannot follow the remote primary with its current data.
+     *
+     * @param objection why it must not be recloned without an operator, if there is a reason
+     */
+    void restartDiverged(String node, Rejoin.How repair, Optional<String> objection) {
         Need need = need(node, DIVERGED);
         Optional<NodeRestarts.Ended> last = restarts.result(need);
         if (restarts.isRestarting(node)
@@ -48,8 +51,8 @@ final class OwnRestarts {
         boolean needsClone =
                 repair == Rejoin.How.RECLONED
                         || last.filter(run -> run.problem().isEmpty()).isPresent();
-        if (needsClone && context.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC) {
-            alert(need, "rejoin.reclone is set to ask in the cluster file", true);
+        if (needsClone && objection.isPresent()) {
+            alert(need, objection.get(), true);
         } else {
             restartIfDue(need, needsClone);
         }

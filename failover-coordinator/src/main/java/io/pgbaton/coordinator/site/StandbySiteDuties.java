@@ -13,6 +13,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.alerts.FollowerWatch;
 import io.pgbaton.coordinator.domain.finding.Finding;
+import io.pgbaton.coordinator.domain.site.SiteNodeState;
 import io.pgbaton.coordinator.domain.site.SiteRole;
 import io.pgbaton.coordinator.domain.site.SiteSnapshot;
 import io.pgbaton.coordinator.journal.SiteStore;
@@ -20,6 +21,7 @@ import io.pgbaton.coordinator.parameters.ParameterMaintenance;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.SqlFence;
 import io.pgbaton.operations.alerts.AlertClock;
+import io.pgbaton.operations.rejoin.ReclonePolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -168,8 +170,11 @@ final class StandbySiteDuties {
                     if (snapshot.of(topology.primary()).isPresent()) {
                         diverged.forEach((node, repair) ->
                                 snapshot.of(node)
-                                        .ifPresent(
-                                                state -> restarts.restartDiverged(node, repair)));
+                                        .ifPresent(state ->
+                                                restarts.restartDiverged(
+                                                        node,
+                                                        repair,
+                                                        recloneObjection(node, state))));
                     }
                 });
         stopWrites(snapshot);
@@ -204,6 +209,24 @@ final class StandbySiteDuties {
      * Fences the local nodes that accept writes, and restarts those that are already fenced. Each
      * is fenced under its own current promise, because this site has no epoch of its own to use.
      */
+    /** A node has followed the primaries of the epochs up to that of its newest marker. */
+    private Optional<String> recloneObjection(String node, SiteNodeState state) {
+        return new ReclonePolicy(
+                        site.recovery().spec(),
+                        site.journalStore().epochs().stream()
+                                .filter(record ->
+                                        record.epoch().compareTo(state.marker().epoch()) > 0)
+                                .toList())
+                .objection(
+                        node,
+                        site.journalStore()
+                                .site()
+                                .record()
+                                .flatMap(record -> record.branchPoint(node))
+                                .orElse(null),
+                        () -> 0);
+    }
+
     private void stopWrites(SiteSnapshot snapshot) {
         snapshot.localNodes()
                 .forEach((node, state) -> {

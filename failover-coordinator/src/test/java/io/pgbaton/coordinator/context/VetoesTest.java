@@ -72,7 +72,7 @@ class VetoesTest {
     }
 
     @Test
-    void shouldFreezeAutomationBeyondTheFleetsBudget() {
+    void shouldWaitBeyondTheFleetsBudget() {
         // Given
         DeciderFixture fixture = declaredFailed("");
 
@@ -85,56 +85,40 @@ class VetoesTest {
         // Then
         assertThat(objection.veto()).isEqualTo(Veto.FLEET_BUDGET);
         assertThat(objection.text()).contains("3 clusters", "the limit is 3");
-        assertThat(fixture.journalStore.requests().hold().orElseThrow().kind())
-                .isEqualTo(Hold.Kind.FLEET_BUDGET);
-    }
-
-    /**
-     * The hold remains until an operator confirms that the failures were not caused by the network.
-     */
-    @Test
-    void shouldStayFrozenWhenTheWindowIsOver() {
-        // Given
-        DeciderFixture fixture = declaredFailed("");
-        standing(fixture, 3);
-
-        // When
-        fixture.pass(Duration.ofMinutes(5));
-
-        // Then
-        assertThat(standing(fixture, 3).orElseThrow().veto()).isEqualTo(Veto.FLEET_BUDGET);
-    }
-
-    @Test
-    void shouldLiftTheFreezeWhenThePrimaryIsHealthy() {
-        // Given
-        DeciderFixture fixture = declaredFailed("");
-        Vetoes vetoes = vetoes(fixture, 3);
-        vetoes.firstVetoOrHold(
-                fixture.topology("pg1"),
-                fixture.judgement(fixture.topology("pg1")),
-                fixture.evidence(),
-                Duration.ZERO);
-
-        // When
-        vetoes.releaseFleetHold();
-
-        // Then
         assertThat(fixture.journalStore.requests().hold()).isEmpty();
     }
 
     @Test
-    void shouldKeepAnOperatorsHoldWhenThePrimaryIsHealthy() {
+    void shouldFailOverWithoutAnOperatorOnceItsTurnHasCome() {
         // Given
         DeciderFixture fixture = declaredFailed("");
-        Hold theirs = new Hold(Hold.Kind.OPERATOR, "ann", "racks", DeciderFixture.NOW, null);
-        fixture.journalStore.requests().hold(theirs);
+        assertThat(standing(fixture, 3)).isPresent();
 
         // When
-        vetoes(fixture, 0).releaseFleetHold();
+        fixture.pass(Duration.ofSeconds(59));
 
         // Then
-        assertThat(fixture.journalStore.requests().hold()).contains(theirs);
+        assertThat(standing(fixture, 3)).isEmpty();
+    }
+
+    @Test
+    void shouldIgnoreAStoredHoldOfTheFleetBudget() {
+        // Given
+        DeciderFixture fixture = declaredFailed("");
+
+        // When
+        fixture.journalStore
+                .requests()
+                .hold(
+                        new Hold(
+                                Hold.Kind.FLEET_BUDGET,
+                                "pgbaton",
+                                "3 clusters",
+                                DeciderFixture.NOW,
+                                null));
+
+        // Then
+        assertThat(standing(fixture, 0)).isEmpty();
     }
 
     @Test
@@ -182,7 +166,7 @@ class VetoesTest {
 
     private static Optional<Vetoes.Objection> standing(DeciderFixture fixture, int others) {
         return vetoes(fixture, others)
-                .firstVetoOrHold(
+                .firstVeto(
                         fixture.topology("pg1"),
                         fixture.judgement(fixture.topology("pg1")),
                         fixture.evidence(),

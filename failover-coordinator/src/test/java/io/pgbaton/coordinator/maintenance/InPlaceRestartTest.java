@@ -18,9 +18,6 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
 import io.pgbaton.coordinator.recovery.host.NodeRestarts;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -136,16 +133,6 @@ class InPlaceRestartTest {
         // Then
         assertThat(hold()).isEmpty();
         assertThat(request().state()).isEqualTo(State.STOPPED);
-    }
-
-    @Test
-    void shouldSetAHoldThatThePodsHookRecognizes() throws IOException {
-        // When
-        beginWithPods();
-
-        // Then
-        assertThat(Files.readString(Path.of("../k8s/images/pgbaton-hand-over")))
-                .contains("'" + hold().orElseThrow().describe().split(":", 2)[0] + ":'");
     }
 
     private void beginWithPods() {

@@ -12,6 +12,8 @@ import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.NodeException;
@@ -29,14 +31,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RejoinRestartsTest {
 
@@ -53,11 +59,47 @@ class RejoinRestartsTest {
 
         // When
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", primary(FENCED, true)), Set.of());
+                topology(),
+                seen("pg1", primary(FENCED, true)),
+                Set.of(),
+                List::of,
+                Optional.empty());
 
         // Then
         await().untilAsserted(() -> assertThat(directory.resolve("pg1")).exists());
         assertThat(reported).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, false", "61, true"})
+    void shouldLeaveANodeThatHasHandedOverAMinuteToStop(int secondsAgo, boolean restarted) {
+        // Given
+        List<Runnable> started = new ArrayList<>();
+        RejoinRestarts restarts = restarts("", new NodeRestarts(System::nanoTime, started::add));
+        Topology sealed =
+                new Topology(
+                        new Epoch(4),
+                        "pg2",
+                        topology().rule(),
+                        null,
+                        2,
+                        Instant.now().minusSeconds(secondsAgo),
+                        "switchover");
+        SwitchoverRequest request =
+                SwitchoverRequest.request("id", "pg1", null, null, false, Instant.EPOCH)
+                        .beforeStop()
+                        .running(new Epoch(4), new SwitchoverReport("pg1", "pg2", List.of()));
+
+        // When
+        restarts.restartNodesThatMustRejoin(
+                sealed,
+                seen("pg1", primary(FENCED, true)),
+                Set.of(),
+                List::of,
+                Optional.of(request));
+
+        // Then
+        assertThat(started).hasSize(restarted ? 1 : 0);
     }
 
     @Test
@@ -67,9 +109,17 @@ class RejoinRestartsTest {
 
         // When
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", primary(FENCED, true)), Set.of());
+                topology(),
+                seen("pg1", primary(FENCED, true)),
+                Set.of(),
+                List::of,
+                Optional.empty());
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", primary(FENCED, true)), Set.of());
+                topology(),
+                seen("pg1", primary(FENCED, true)),
+                Set.of(),
+                List::of,
+                Optional.empty());
 
         // Then
         await().untilAsserted(() -> assertThat(reported).hasSize(1));
@@ -89,7 +139,11 @@ class RejoinRestartsTest {
 
         // When
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", primary(FENCED, true)), Set.of());
+                topology(),
+                seen("pg1", primary(FENCED, true)),
+                Set.of(),
+                List::of,
+                Optional.empty());
 
         // Then
         await().untilAsserted(() ->
@@ -105,14 +159,26 @@ class RejoinRestartsTest {
         // Given
         RejoinRestarts restarts = restarts("");
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", primary(FENCED, true)), Set.of());
+                topology(),
+                seen("pg1", primary(FENCED, true)),
+                Set.of(),
+                List::of,
+                Optional.empty());
         await().untilAsserted(() -> assertThat(reported).hasSize(1));
 
         // When
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", standby("pgbaton_4_pg1")), Set.of());
+                topology(),
+                seen("pg1", standby("pgbaton_4_pg1")),
+                Set.of(),
+                List::of,
+                Optional.empty());
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", standby("pgbaton_4_pg1")), Set.of());
+                topology(),
+                seen("pg1", standby("pgbaton_4_pg1")),
+                Set.of(),
+                List::of,
+                Optional.empty());
 
         // Then
         await().until(() -> reported.size() > 1);
@@ -128,15 +194,27 @@ class RejoinRestartsTest {
         RejoinRestarts restarts =
                 restarts("restart: { command: [touch, \"" + directory + "/{node}\"] }");
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", primary(FENCED, true)), Set.of());
+                topology(),
+                seen("pg1", primary(FENCED, true)),
+                Set.of(),
+                List::of,
+                Optional.empty());
         await().untilAsserted(() -> assertThat(directory.resolve("pg1")).exists());
         Files.delete(directory.resolve("pg1"));
 
         // When
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", standby("pgbaton_4_pg1")), Set.of());
+                topology(),
+                seen("pg1", standby("pgbaton_4_pg1")),
+                Set.of(),
+                List::of,
+                Optional.empty());
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", primary(FENCED, true)), Set.of());
+                topology(),
+                seen("pg1", primary(FENCED, true)),
+                Set.of(),
+                List::of,
+                Optional.empty());
 
         // Then
         await().untilAsserted(() -> assertThat(directory.resolve("pg1")).exists());
@@ -164,14 +242,13 @@ class RejoinRestartsTest {
         assertThat(early).isFalse();
     }
 
-    /**
-     * Before the seal, a node is recloned only with explicit permission, because its data may be
-     * the last copy.
-     */
+    /** With {@code ask}, the node waits for an operator also before the seal. */
     @Test
     void shouldNameTheCommandThatPermitsARecloneBeforeTheSeal() {
         // Given
-        RejoinRestarts restarts = restarts("restart: { command: [\"true\", \"{node}\"] }");
+        RejoinRestarts restarts =
+                restarts(
+                        "restart: { command: [\"true\", \"{node}\"] }\n  rejoin: { reclone: ask }");
 
         // When
         restarts.restartVotersForSeal(
@@ -252,13 +329,11 @@ class RejoinRestartsTest {
     void shouldRestartADivergedStandbyIfItsDataMayBeReplaced() {
         // Given
         RejoinRestarts restarts =
-                restarts(
-                        "restart: { command: [touch, \""
-                                + directory
-                                + "/{node}\"] }\n  rejoin: { reclone: automatic }");
+                restarts("restart: { command: [touch, \"" + directory + "/{node}\"] }");
 
         // When
-        restarts.restartNodesThatMustRejoin(topology(), seen("pg3", standby("")), Set.of("pg3"));
+        restarts.restartNodesThatMustRejoin(
+                topology(), seen("pg3", standby("")), Set.of("pg3"), List::of, Optional.empty());
 
         // Then
         await().untilAsserted(() -> assertThat(directory.resolve("pg3")).exists());
@@ -269,10 +344,14 @@ class RejoinRestartsTest {
     void shouldAskAnOperatorIfAStandbysDataMayNotBeReplaced() {
         // Given
         RejoinRestarts restarts =
-                restarts("restart: { command: [touch, \"" + directory + "/{node}\"] }");
+                restarts(
+                        "restart: { command: [touch, \""
+                                + directory
+                                + "/{node}\"] }\n  rejoin: { reclone: ask }");
 
         // When
-        restarts.restartNodesThatMustRejoin(topology(), seen("pg3", standby("")), Set.of("pg3"));
+        restarts.restartNodesThatMustRejoin(
+                topology(), seen("pg3", standby("")), Set.of("pg3"), List::of, Optional.empty());
 
         // Then
         await().untilAsserted(() -> assertThat(reported).hasSize(1));
@@ -306,13 +385,29 @@ class RejoinRestartsTest {
 
         // When
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg2", primary("ANY 1 (\"pg3\")", false)), Set.of());
+                topology(),
+                seen("pg2", primary("ANY 1 (\"pg3\")", false)),
+                Set.of(),
+                List::of,
+                Optional.empty());
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg2", primary(FENCED, true)), Set.of());
+                topology(),
+                seen("pg2", primary(FENCED, true)),
+                Set.of(),
+                List::of,
+                Optional.empty());
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg3", standby("pgbaton_4_pg3")), Set.of());
+                topology(),
+                seen("pg3", standby("pgbaton_4_pg3")),
+                Set.of(),
+                List::of,
+                Optional.empty());
         restarts.restartNodesThatMustRejoin(
-                topology(), seen("pg1", primary("ANY 1 (\"pg2\")", false)), Set.of());
+                topology(),
+                seen("pg1", primary("ANY 1 (\"pg2\")", false)),
+                Set.of(),
+                List::of,
+                Optional.empty());
 
         // Then
         assertThat(directory).isEmptyDirectory();
@@ -320,6 +415,10 @@ class RejoinRestartsTest {
     }
 
     private RejoinRestarts restarts(String more) {
+        return restarts(more, NodeRestarts.onThreads());
+    }
+
+    private RejoinRestarts restarts(String more, NodeRestarts runner) {
         AlertBoard alerts = new AlertBoard(new MemoryStore(), "orders", null, reported::add);
         Clock clock = Clock.systemUTC();
         return new RejoinRestarts(
@@ -332,7 +431,7 @@ class RejoinRestartsTest {
                         Timing.DEFAULT,
                         new AlertRouter(alerts, reported::add, clock),
                         clock),
-                NodeRestarts.onThreads());
+                runner);
     }
 
     /** Returns a topology of epoch 4 with pg2 as the primary. */

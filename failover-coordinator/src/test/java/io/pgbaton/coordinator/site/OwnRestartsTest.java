@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The cluster file has the default, {@code rejoin.reclone: ask}. */
+/** The node may not be recloned without an operator. */
 class OwnRestartsTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -45,7 +45,7 @@ class OwnRestartsTest {
     @Test
     void shouldJudgeASlowRestartOnlyAMinuteAfterItsEnd() {
         // Given
-        restarts.restartDiverged("pg1", Rejoin.How.REWOUND);
+        restarts.restartDiverged("pg1", Rejoin.How.REWOUND, Optional.of("an operator must decide"));
         decider.pass(Duration.ofHours(3));
 
         // When
@@ -86,7 +86,7 @@ class OwnRestartsTest {
     }
 
     private void restartAndFinish() {
-        restarts.restartDiverged("pg1", Rejoin.How.REWOUND);
+        restarts.restartDiverged("pg1", Rejoin.How.REWOUND, Optional.of("an operator must decide"));
         running.forEach(Runnable::run);
         running.clear();
     }

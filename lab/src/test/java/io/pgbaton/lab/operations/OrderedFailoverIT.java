@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.FleetLedger;
-import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
@@ -53,7 +52,7 @@ class OrderedFailoverIT {
     }
 
     @Test
-    void shouldWaitForAnOperatorWhenTheFleetBudgetIsExhausted() {
+    void shouldLetAnOperatorForceAFailoverThatWaitsForItsTurn() {
         // Given
         Topology before = ADOPTED.topology();
         FleetLedger busy = FleetLedger.EMPTY;
@@ -71,9 +70,7 @@ class OrderedFailoverIT {
         // Then
         assertThat(ADOPTED.topology()).isEqualTo(before);
         assertThat(ADOPTED.writable()).isEmpty();
-        assertThat(etcd.get(Key.hold(LabClusterFile.CLUSTER)))
-                .hasValueSatisfying(
-                        hold -> assertThat(hold.kind()).isEqualTo(Hold.Kind.FLEET_BUDGET));
+        assertThat(etcd.get(Key.hold(LabClusterFile.CLUSTER))).isEmpty();
 
         // When
         String reported = order();
@@ -83,9 +80,6 @@ class OrderedFailoverIT {
                 .contains("possible data loss: no acknowledged commits", "done: failover");
         assertThat(ADOPTED.writable()).containsExactly(ADOPTED.topology().primary());
         assertThat(recorded(ADOPTED.topology())).contains("forced by ann: the room burns");
-        await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(etcd.get(Key.hold(LabClusterFile.CLUSTER))).isEmpty());
         lab.reclone(before.primary(), ADOPTED.topology().primary());
     }
 

@@ -97,7 +97,7 @@ final class NodeRejoin {
                     .check(node, directory.data(), spec.nodeOrThrow(primary), spec);
         }
         report.accept("is becoming a standby of " + primary + " in epoch " + epoch);
-        try (RejoinReporter _ =
+        try (RejoinReporter reporter =
                         new RejoinReporter(
                                 store, Key.rejoining(spec.name(), node), tools::progress);
                 StopDelay _ = new StopDelay(this::stop)) {
@@ -105,7 +105,7 @@ final class NodeRejoin {
                 return cloneIntoEmptyDirectory(follow, plan);
             }
             return plan.sealed(epoch)
-                    ? rewindOrReclone(follow, plan)
+                    ? rewindOrReclone(follow, plan, reporter)
                     : recloneKeepingPreviousData(follow, plan);
         }
     }
@@ -113,6 +113,26 @@ final class NodeRejoin {
     private void stop() {
         report.accept("is stopping; a running pg_rewind finishes first");
         tools.stop();
+    }
+
+    /**
+     * Returns whether another node came first. A reclone that an operator asks for does not wait.
+     */
+    private boolean awaitTurn(RejoinReporter reporter, ClusterSpec spec) {
+        if (options.reclone()) {
+            return false;
+        }
+        reporter.publish();
+        return new CloneQueue(store, spec.name(), node).awaitTurn(this::pauseInQueue);
+    }
+
+    private void pauseInQueue(String other) {
+        report.accept(
+                "is waiting for the rejoin of "
+                        + other
+                        + ", because only one node is recloned at a time");
+        tools.requireNotStopped();
+        context.sleep().accept(PreparationLoop.POLL_MILLIS);
     }
 
     private Clone cloneOf(Preparation.BecomeStandby follow, ClusterSpec spec) {
@@ -137,7 +157,8 @@ final class NodeRejoin {
      * @return false if the primary is unreachable, the rewind is to be repeated, or the node has to
      *     follow another epoch by now
      */
-    private boolean rewindOrReclone(Preparation.BecomeStandby follow, PreparationPlan plan) {
+    private boolean rewindOrReclone(
+            Preparation.BecomeStandby follow, PreparationPlan plan, RejoinReporter reporter) {
         ClusterSpec spec = plan.spec();
         String primary = follow.primary();
         limits.readOwnLimits(directory.data());
@@ -161,7 +182,8 @@ final class NodeRejoin {
                 follow,
                 directory.working(),
                 cloneOf(follow, spec),
-                options.mayReclone(spec),
+                options.recloneObjection(spec, plan.known(), left, directory.paths().work()),
+                () -> awaitTurn(reporter, spec),
                 rewindRetries < REWIND_RETRIES)) {
             case OldPrimaryData.Replaced replaced -> how = replaced.how();
             case OldPrimaryData.Retry _ -> {
@@ -246,7 +268,7 @@ final class NodeRejoin {
     private boolean recloneKeepingPreviousData(
             Preparation.BecomeStandby follow, PreparationPlan plan) {
         ClusterSpec spec = plan.spec();
-        if (!options.mayReclone(spec)) {
+        if (!options.reclone() && spec.rejoin().reclone() == ClusterSpec.Reclone.ASK) {
             String needed =
                     " needs this node as a standby before it can accept writes; run the command with --reclone to clone it";
             report.accept("is waiting: " + follow.primary() + needed);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 
 /**
  * The data directory of an old primary. Counts the WAL that only this node has, and then rewinds or
@@ -51,14 +52,17 @@ record OldPrimaryData(String node, Path work, PostgresTools tools) {
      * Makes the data a copy of the primary's, by {@code pg_rewind} if possible and otherwise by a
      * base backup. Remove the {@link ReplacementFlag} before the result is moved into place.
      *
-     * @param mayReclone whether a base backup may replace the data without an operator's approval
+     * @param objection why a base backup must not replace the data, if there is a reason
+     * @param waited waits for the node's turn to be recloned, and returns whether another node came
+     *     first
      * @param mayRetry whether a rewind that fails before it changes the data is tried again
      */
     Result rewindOrReclone(
             Preparation.BecomeStandby follow,
             WorkingData working,
             Clone clone,
-            boolean mayReclone,
+            Optional<String> objection,
+            BooleanSupplier waited,
             boolean mayRetry) {
         Optional<Rejoin.How> completed = flag().completed(follow.epoch());
         if (completed.isPresent() && isUnstartedCopy()) {
@@ -95,12 +99,14 @@ record OldPrimaryData(String node, Path work, PostgresTools tools) {
         if (unchanged && mayRetry) {
             return new Retry();
         }
-        if (!mayReclone && !flag().isCloning() && hasFiles()) {
+        if (objection.isPresent() && !flag().isCloning() && hasFiles()) {
             throw new PreparationException(
                     node
                             + " cannot be rewound from "
                             + source.name()
-                            + ", and must not start with its current data; "
+                            + ", and must not start with its current data; it is not recloned, because "
+                            + objection.get()
+                            + "; "
                             + (unchanged
                                     ? "the data is unchanged, so correct the error above and run the command again; or, "
                                     : "")
@@ -108,6 +114,9 @@ record OldPrimaryData(String node, Path work, PostgresTools tools) {
                             + " run the command again with --reclone");
         }
         clone.requireAllowed();
+        if (waited.getAsBoolean()) {
+            return new Waiting("is next to be recloned");
+        }
         Volumes volumes = working.volumes();
         Optional<CloneTarget> target = CloneTarget.query(work, volumes, source, spec, tools);
         if (target.isEmpty()) {

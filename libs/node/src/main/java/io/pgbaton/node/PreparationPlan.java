@@ -14,7 +14,6 @@ import io.pgbaton.operations.rejoin.Preparation;
 import io.pgbaton.operations.rejoin.SitePreparation;
 import io.pgbaton.operations.requests.DeclaredNodes;
 import io.pgbaton.operations.requests.RunByPatroni;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,16 +32,24 @@ record PreparationPlan(
         @Nullable KnownServers servers,
         SiteRecord.@Nullable BranchPoint left) {
 
+    /** Supplies the node's own state, given the cluster's. */
+    @FunctionalInterface
+    interface LocalState {
+        Preparation.Node read(
+                ClusterSpec spec,
+                Preparation.EtcdState known,
+                SiteRecord.@Nullable BranchPoint left);
+    }
+
     /**
      * Decides the action for a node from a snapshot of etcd.
      *
      * @param name the node's name, which must be in the cluster file
-     * @param node supplies the node's local state, given the current cluster file
      */
     static PreparationPlan at(
             ClusterSnapshot snapshot,
             String name,
-            BiFunction<ClusterSpec, Preparation.EtcdState, Preparation.Node> node,
+            LocalState node,
             SitePreparationSteps siteSteps) {
         String cluster = snapshot.cluster();
         ClusterSpec declared =
@@ -63,18 +70,17 @@ record PreparationPlan(
                         snapshot.value(Key.recovery(cluster)),
                         snapshot.value(Key.refusal(cluster)),
                         snapshot.values(Key.epochsPrefix(cluster), EpochRecord.class));
-        Preparation.Node own = node.apply(spec, known);
-        Preparation usual = Preparation.of(own, known);
-        if (spec.sites() == null) {
-            return new PreparationPlan(spec, known, usual, servers, null);
-        }
         SitePreparation sites = new SitePreparation(spec, known, snapshot.value(Key.site(cluster)));
+        SiteRecord.BranchPoint left =
+                spec.sites() == null ? null : sites.forkPoint(name).orElse(null);
+        Preparation.Node own = node.read(spec, known, left);
+        Preparation usual = Preparation.of(own, known);
         return new PreparationPlan(
                 spec,
                 known,
-                siteSteps.amend(sites, usual, own),
+                spec.sites() == null ? usual : siteSteps.amend(sites, usual, own),
                 servers,
-                sites.forkPoint(name).orElse(null));
+                left);
     }
 
     /** Returns the numeric addresses at which the nodes reach each other. */

@@ -1,5 +1,6 @@
 package io.pgbaton.node;
 
+import io.pgbaton.cluster.domain.site.SiteRecord;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Store;
@@ -7,6 +8,7 @@ import io.pgbaton.cluster.store.StoreAccessDenied;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operations.rejoin.Preparation;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Decides the next action of {@code node prepare} from etcd and from the node's data directory. */
 final class PreparationPlanner {
@@ -51,13 +53,14 @@ final class PreparationPlanner {
                 site);
     }
 
-    private Preparation.Node localState(ClusterSpec spec, Preparation.EtcdState known) {
+    private Preparation.Node localState(
+            ClusterSpec spec, Preparation.EtcdState known, SiteRecord.@Nullable BranchPoint left) {
         HeldData held = new HeldData(options.node(), directory, options.newBinaries());
         return new Preparation.Node(
                 options.node(),
                 directory.promise(),
                 directory.isStandby(),
-                options.mayReclone(spec)
+                options.recloneObjection(spec, known, left, directory.data()).isEmpty()
                         && (options.reclone() || !held.isOnlySuspected(spec, known)));
     }
 

@@ -1,7 +1,11 @@
 package io.pgbaton.node;
 
+import io.pgbaton.cluster.domain.site.SiteRecord;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.operations.rejoin.Preparation;
+import io.pgbaton.operations.rejoin.ReclonePolicy;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +24,26 @@ public record PrepareOptions(
         return new PostgresTools(bin);
     }
 
-    /** Returns whether the operator or the cluster file allows the node to be re-cloned. */
-    boolean mayReclone(ClusterSpec spec) {
-        return reclone || spec.rejoin().reclone() == ClusterSpec.Reclone.AUTOMATIC;
+    /**
+     * Returns why a base backup must not replace the node's data, or empty if it may.
+     *
+     * @param current the directory in which the data is now
+     */
+    Optional<String> recloneObjection(
+            ClusterSpec spec,
+            Preparation.EtcdState known,
+            SiteRecord.@Nullable BranchPoint left,
+            Path current) {
+        return reclone
+                ? Optional.empty()
+                : new ReclonePolicy(spec, known.epochs())
+                        .objection(
+                                node,
+                                left,
+                                () ->
+                                        newBinaries()
+                                                .tryReadControlFile(current)
+                                                .map(ControlFile::timeline)
+                                                .orElse(0));
     }
 }

@@ -46,13 +46,18 @@ final class RejoinReporter implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            if (lease != null) {
-                lease.close();
-            }
+            closeLease();
         }
     }
 
-    private void publish() {
+    private synchronized void closeLease() {
+        if (lease != null) {
+            lease.close();
+        }
+    }
+
+    /** Publishes the progress now. */
+    synchronized void publish() {
         try {
             Lease held = lease;
             if (held == null || !held.remaining().isPositive()) {

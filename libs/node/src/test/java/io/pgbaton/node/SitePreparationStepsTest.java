@@ -53,7 +53,7 @@ class SitePreparationStepsTest {
                     return PreparationPlan.at(
                             ClusterSnapshot.read(store, "orders"),
                             "pg1",
-                            (spec, _) ->
+                            (spec, _, _) ->
                                     new Preparation.Node(
                                             "pg1", new Promise(Epoch.FIRST, 7), false, false),
                             siteSteps);

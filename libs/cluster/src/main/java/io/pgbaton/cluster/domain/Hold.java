@@ -13,22 +13,22 @@ import org.jspecify.annotations.Nullable;
 public record Hold(
         Kind kind, String author, String reason, Instant since, @Nullable Instant until) {
 
+    /** The author of the hold under which a rolling restart restarts the primary in place. */
+    public static final String RESTART_AUTHOR = "pgbaton restart";
+
     /** The cause of a hold. */
     public enum Kind {
         /** An operator set the hold. */
         OPERATOR,
         /** The cluster had a failover recently ({@code failover.blockAfter}). */
         AFTER_FAILOVER,
-        /**
-         * More clusters failed over at the same time than the fleet's failover budget allows. This
-         * hold also ends when the primary is seen to be healthy.
-         */
+        /** Occurs only in stored data, and has no effect. */
         FLEET_BUDGET
     }
 
     /** Returns whether this hold is active at the given time. */
     public boolean isActiveAt(Instant now) {
-        return until == null || now.isBefore(until);
+        return kind != Kind.FLEET_BUDGET && (until == null || now.isBefore(until));
     }
 
     /** Returns a short description of this hold for messages. */

@@ -188,7 +188,8 @@ public record ClusterSpec(
      *     see
      * @param silence how long the primary must be unresponsive to a majority of the vantages
      * @param restartGrace how long to wait for a primary that is restarting
-     * @param blockAfter how long after an automatic failover the next one is blocked
+     * @param blockAfter how long after each failover the next automatic one is blocked; null if
+     *     only the third failover within {@link #REPEAT_WINDOW} blocks it, for that long
      * @param maxLagBytes the maximum acceptable data loss while replication is asynchronous
      * @param region the regions in which an automatic failover may promote a node
      * @param onDiskFull the reaction to a primary whose disk is full
@@ -203,7 +204,7 @@ public record ClusterSpec(
             Duration refusedGap,
             Duration silence,
             Duration restartGrace,
-            Duration blockAfter,
+            @Nullable Duration blockAfter,
             long maxLagBytes,
             Region region,
             Reaction onDiskFull,
@@ -211,6 +212,9 @@ public record ClusterSpec(
             Duration noLogins,
             Duration promotionTimeout,
             Duration waitForPrimary) {
+
+        /** The period that applies without {@link #blockAfter}. */
+        public static final Duration REPEAT_WINDOW = Duration.ofMinutes(15);
 
         /** The default of {@link #noLogins}. */
         static final Duration NO_LOGINS = Duration.ofSeconds(30);
@@ -233,7 +237,7 @@ public record ClusterSpec(
                 Duration refusedGap,
                 Duration silence,
                 Duration restartGrace,
-                Duration blockAfter,
+                @Nullable Duration blockAfter,
                 long maxLagBytes) {
             this(
                     mode,
@@ -249,6 +253,11 @@ public record ClusterSpec(
                     NO_LOGINS,
                     PROMOTION_TIMEOUT,
                     WAIT_FOR_PRIMARY);
+        }
+
+        /** Returns how long the hold after a failover lasts, if one is set. */
+        public Duration holdDuration() {
+            return blockAfter == null ? REPEAT_WINDOW : blockAfter;
         }
 
         /** Returns how many of the configured vantages form a majority. */
@@ -294,8 +303,11 @@ public record ClusterSpec(
     /**
      * The setting that determines whether a base backup may replace a node's data without an
      * operator's approval.
+     *
+     * @param reclone null for the default, which is {@code AUTOMATIC}, except that a switchover is
+     *     refused if it would stop writes until the old primary is recloned
      */
-    public record Rejoin(Reclone reclone) {}
+    public record Rejoin(@Nullable Reclone reclone) {}
 
     /**
      * The choice between asking an operator before a reclone and recloning automatically; see

@@ -194,9 +194,8 @@ public final class ClusterSpecReader {
         Section section = spec.optionalSection("rejoin");
         ClusterSpec.Rejoin rejoin =
                 new ClusterSpec.Rejoin(
-                        section.optional(
+                        section.nullable(
                                 "reclone",
-                                ClusterSpec.Reclone.ASK,
                                 ScalarReader.oneOf(ClusterSpec.Reclone.class, Map.of())));
         section.reportUnknownKeys();
         return rejoin;

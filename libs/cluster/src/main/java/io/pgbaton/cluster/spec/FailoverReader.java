@@ -42,9 +42,8 @@ final class FailoverReader {
                                 "restartGrace",
                                 Duration.ofSeconds(5),
                                 ScalarReader.duration(Duration.ZERO, Duration.ofMinutes(10))),
-                        section.optional(
+                        section.nullable(
                                 "blockAfter",
-                                Duration.ofMinutes(15),
                                 ScalarReader.duration(Duration.ZERO, Duration.ofDays(30))),
                         section.optional("maxLagBytes", 1L << 20, ScalarReader.size()),
                         section.optional(

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,12 @@ final class Section {
     <T> T optional(String key, T fallback, ScalarReader<T> reading) {
         Node node = find(key);
         return node == null ? fallback : scalar(node, path(key), fallback, reading);
+    }
+
+    /** Returns the value of a key; null if the key is absent. */
+    <T> @Nullable T nullable(String key, ScalarReader<T> reading) {
+        return optional(key, Optional.<T>empty(), scalar -> Optional.of(reading.of(scalar)))
+                .orElse(null);
     }
 
     /** Returns the value of a key, and reports a problem if the key is absent. */

@@ -24,4 +24,7 @@ public record Refusal(
      * {@code pgbaton apply} asks for an operator's consent when it finds this veto.
      */
     public static final String ETCD_BEHIND = "etcd-behind";
+
+    /** The veto of a switchover, which says nothing about a failover. */
+    public static final String SWITCHOVER_REFUSED = "switchover-refused";
 }

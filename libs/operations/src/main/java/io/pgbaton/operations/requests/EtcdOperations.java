@@ -47,6 +47,15 @@ public final class EtcdOperations implements ClusterOperations {
         return start(request, Requester.selfDeclared(author, request.reason()));
     }
 
+    /** Requests the switchover that precedes a stop of a node's server. */
+    public OperationRecord submit(PlannedStop.SwitchOver plan, String node) {
+        return new SwitchoverRequests(new RequestClient(store, cluster, clock))
+                .submitBeforeStop(
+                        plan.epoch(),
+                        plan.drain(),
+                        Requester.selfDeclared(node + ", which is being stopped", null));
+    }
+
     /**
      * Requests an operation, or returns the one that an earlier attempt with the same ID has
      * created.

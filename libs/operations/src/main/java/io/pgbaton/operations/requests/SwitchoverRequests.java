@@ -1,5 +1,6 @@
 package io.pgbaton.operations.requests;
 
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.request.OperatorRequest;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.store.Key;
@@ -46,7 +47,7 @@ record SwitchoverRequests(RequestClient client) {
                                 client.now())
                         .withDrainOptions(drain(options))
                         .withForce(options.force());
-        return client.submit(
+        return submit(
                 client.record(
                                 OperationType.SWITCHOVER,
                                 requester,
@@ -61,6 +62,28 @@ record SwitchoverRequests(RequestClient client) {
                                 "force",
                                 options.force())
                         .asDryRun(options.dryRun()),
+                requester,
+                request);
+    }
+
+    /** Requests the switchover that precedes a stop of the primary of the given epoch. */
+    OperationRecord submitBeforeStop(
+            Epoch epoch, SwitchoverRequest.Drain drain, Requester requester) {
+        client.requireEpoch(epoch.number());
+        return submit(
+                client.record(
+                        OperationType.SWITCHOVER, requester, "terminate", true, "force", true),
+                requester,
+                SwitchoverRequest.request(
+                                requester.id(), requester.author(), null, null, false, client.now())
+                        .withDrainOptions(drain)
+                        .beforeStop());
+    }
+
+    private OperationRecord submit(
+            OperationRecord operation, Requester requester, SwitchoverRequest request) {
+        return client.submit(
+                operation,
                 requester,
                 Key.switchover(client.cluster()),
                 request,

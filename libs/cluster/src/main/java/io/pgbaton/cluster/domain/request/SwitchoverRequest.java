@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param drain how to treat running transactions; null to use the cluster file's policy
  * @param force true to only warn about subscriptions that can lose rows and about undeclared
  *     standbys; null to refuse the switchover because of them
+ * @param stopping true if the primary's server is about to be stopped; otherwise null
  */
 public record SwitchoverRequest(
         String id,
@@ -40,7 +41,8 @@ public record SwitchoverRequest(
         @Nullable SwitchoverReport report,
         @Nullable String because,
         @Nullable Drain drain,
-        @Nullable Boolean force)
+        @Nullable Boolean force,
+        @Nullable Boolean stopping)
         implements OperatorRequest {
 
     /**
@@ -122,6 +124,7 @@ public record SwitchoverRequest(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -146,6 +149,7 @@ public record SwitchoverRequest(
                 null,
                 verdict,
                 null,
+                null,
                 null);
     }
 
@@ -156,14 +160,29 @@ public record SwitchoverRequest(
     public SwitchoverRequest withDrainOptions(@Nullable Drain options) {
         return new SwitchoverRequest(
                 id, author, to, notBefore, dryRun, asked, state, epoch, reason, report, because,
-                options, force);
+                options, force, stopping);
     }
 
     /** Returns a copy of this request with the given {@link #force}. */
     public SwitchoverRequest withForce(@Nullable Boolean forced) {
         return new SwitchoverRequest(
                 id, author, to, notBefore, dryRun, asked, state, epoch, reason, report, because,
-                drain, forced);
+                drain, forced, stopping);
+    }
+
+    /**
+     * Returns a copy of this request for a primary that is about to be stopped. It is forced,
+     * because a failover would do more harm to other replication.
+     */
+    public SwitchoverRequest beforeStop() {
+        return new SwitchoverRequest(
+                id, author, to, notBefore, dryRun, asked, state, epoch, reason, report, because,
+                drain, true, true);
+    }
+
+    /** Returns whether the primary's server is about to be stopped. */
+    public boolean precedesStop() {
+        return Boolean.TRUE.equals(stopping);
     }
 
     /**
@@ -252,7 +271,7 @@ public record SwitchoverRequest(
             @Nullable SwitchoverReport preflight) {
         return new SwitchoverRequest(
                 id, author, to, notBefore, dryRun, asked, next, begun, why, preflight, because,
-                drain, force);
+                drain, force, stopping);
     }
 
     private void check(State expected) {
