@@ -103,7 +103,7 @@ FROM ${ETCD} AS etcd-programs
 
 FROM node-packages AS node
 COPY --from=guard-packages /guard/usr /usr
-COPY --chmod=755 share/pgbaton-archive /usr/local/bin/
+COPY --chmod=755 share/pgbaton-archive share/pgbaton-hand-over /usr/local/bin/
 COPY --from=command-build /opt /opt
 COPY --chmod=644 share/grants.sql share/grants-backup.sql /opt/pgbaton/
 COPY --from=scheduler-build /opt /opt

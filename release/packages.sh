@@ -46,7 +46,7 @@ command_tree() {
     cp -r packages/pgbaton/. "$work/pgbaton/"
     mv "$runtime" "$to/lib/pgbaton/runtime"
     cp -r cli/target/pgbaton-cli-*.jar cli/target/lib "$to/lib/pgbaton/cli/"
-    install -m 755 share/pgbaton-archive "$to/bin/"
+    install -m 755 share/pgbaton-{archive,hand-over} "$to/bin/"
     cp share/*.sql share/postgresql.conf share/cluster.schema.json "$to/share/pgbaton/"
     cp -r README.md CHANGELOG.md docs "$to/share/doc/pgbaton/"
     mkdir -p "$to/share/pgbaton/monitoring"
@@ -109,7 +109,7 @@ deb() {
     (cd "$work/$package" && find etc -type f -printf '/%p\n' 2>/dev/null) >"$control/conffiles" || rm "$control/conffiles"
     {
         echo '#!/bin/sh'
-        script "$package.user"
+        script "$package.configure"
         # On an upgrade, dpkg passes the previous version as $2.
         printf 'if [ "$1" = configure ] && [ -n "$2" ]; then\n'
         script "$package.restart"
@@ -144,7 +144,7 @@ $3
 cp -a $work/$package/. %{buildroot}/
 %post
 SPEC
-        script "$package.user"
+        script "$package.configure"
         printf '%%posttrans\n'
         script "$package.restart"
         printf '%%preun\n[ "$1" = 0 ] || exit 0\n'

@@ -42,8 +42,8 @@ unit_shellcheck() {
     "${where[@]}" "${shellcheck[@]}" --external-sources --source-path=SCRIPTDIR \
         .ci/run commit-guard/install.sh lab/scripts/netns/bin/java release/{,etcd/}*.sh release/images/* lab/kubernetes/drivers/run \
         k8s/make-secrets k8s/images/* pipelines/{common.sh,get-command,check,apply,wait,measure,approved} ansible/roles/*/files/*.sh \
-        packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/* packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
-        share/pgbaton-archive
+        packages/pgbaton/usr/bin/pgbaton packages/*/usr/lib/pgbaton/* \
+        share/pgbaton-{archive,hand-over}
 }
 
 unit_pyflakes() { ./pgbaton toolbox pyflakes3 lab/kubernetes; }
