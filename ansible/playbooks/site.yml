@@ -6,6 +6,8 @@
   become: true
   # Apply the configuration files that were already written, even if a later task fails.
   force_handlers: true
+  # The other hosts must not be configured for a host that has failed.
+  any_errors_fatal: true
   roles:
     - role: pgbaton.cluster.pgbaton
     - role: pgbaton.cluster.firewall
@@ -40,14 +42,22 @@
       vars:
         site_login: "postgresql://{{ 'USER' if pgbaton_take_over else pgbaton_owner }}:PASSWORD@"
         site_tls: "sslmode={{ 'require' if pgbaton_tls else 'prefer' }}"
-        site_pools: "{{ pgbaton_local_hosts | map('extract', hostvars, 'pgbaton_host_address') | map('regex_replace', '$', ':6432') }}"
+        site_pools: >-
+          {{ ([pgbaton_shared_address | split('/') | first] if pgbaton_shared_address
+          else pgbaton_local_hosts | map('extract', hostvars, 'pgbaton_host_address')) | map('regex_replace', '$', ':6432') | list }}
         site_nodes: "{{ groups['pgbaton'] | map('extract', hostvars, 'pgbaton_host_address') | map('regex_replace', '$', ':5432') }}"
       ansible.builtin.debug:
         msg:
-          - "For applications: {{ site_login }}{{ site_pools | join(',') }}/{{ pgbaton_database }}?{{ site_tls }}"
           - >-
-            For migrations, dumps, advisory locks and LISTEN:
-            {{ site_login }}{{ site_nodes | join(',') }}/{{ pgbaton_database }}?{{ site_tls }}&target_session_attrs=read-write&connect_timeout=3
+            For applications: {{ site_login }}{{ site_pools | join(',') }}/{{ pgbaton_database }}?{{ site_tls
+            }}&connect_timeout=2&tcp_user_timeout=3000&keepalives_idle=2&keepalives_interval=1&keepalives_count=3
+          - >-
+            For applications with JDBC: jdbc:postgresql://{{ site_pools | join(',') }}/{{ pgbaton_database }}?{{ site_tls
+            }}&connectTimeout=2&tcpKeepAlive=true&socketTimeout=30
+          - >-
+            For migrations, dumps, COPY, advisory locks and LISTEN:
+            {{ site_login }}{{ site_nodes | join(',') }}/{{ pgbaton_database }}?{{ site_tls
+            }}&target_session_attrs=read-write&connect_timeout=3&keepalives_idle=10&keepalives_interval=5&keepalives_count=4
           - >-
             {{ 'Use your existing users and passwords.' if pgbaton_take_over else 'PASSWORD is the entry owner in ' ~ pgbaton_secrets_file }}
       when: inventory_hostname == pgbaton_local_hosts | select('in', ansible_play_hosts) | first

@@ -13,7 +13,7 @@ write_inventories() {
 pgbaton_clients=['10.77.0.11/32', '10.77.0.12/32', '10.77.0.13/32']"
     printf '%s\n' '[pgbaton]' "$(grep '^db[123] ' "$all")" "$variables" >"$hosts/one-site.ini"
     printf '%s\n' '[site_a]' "$(grep '^db[123] ' "$all")" '[site_a:vars]' pgbaton_site=a \
-        '[site_b]' "$(grep '^db[45] ' "$all")" '[site_b:vars]' pgbaton_site=b \
+        '[site_b]' "$(grep '^db[45] ' "$all")" '[site_b:vars]' pgbaton_site=b pgbaton_accept_fragile_etcd=true \
         '[pgbaton:children]' site_a site_b "$variables" >"$hosts/two-sites.ini"
 }
 

@@ -1,5 +1,6 @@
 ---
-# Replaces the etcd member of a lost host. The remaining members may still list the old member, so remove it and add this host instead.
+# Replaces the etcd member of a lost host. The remaining members may still list the old member, under this host's name or address, or
+# under a name that has left the inventory. It is removed first, because it would count toward the quorum.
 - name: Remove the lost etcd member and add this host
   ansible.builtin.command:
     argv:
@@ -7,7 +8,11 @@
       - -ec
       - |
         members=$({{ etcd_client }} --endpoints={{ etcd_others }} member list)
-        for id in $(echo "$members" | grep -F {{ etcd_peer }} | cut -d , -f 1); do
+        echo "$members" | tr -d , | while read -r id state name peer client _; do
+            if [ "$state" = started ] && [ "$name" != {{ inventory_hostname }} ] && [ "$peer" != {{ etcd_peer }} ]; then
+                case ' {{ pgbaton_etcd_hosts | join(' ') }} ' in *" $name "*) continue ;; esac
+                if {{ etcd_client }} --endpoints="$client" endpoint status >/dev/null 2>&1; then continue; fi
+            fi
             {{ etcd_client }} --endpoints={{ etcd_others }} member remove "$id"
         done
         {{ etcd_client }} --endpoints={{ etcd_others }} member add {{ inventory_hostname }} --peer-urls={{ etcd_peer }}

@@ -50,3 +50,7 @@
     enabled: true
     state: started
     daemon_reload: true
+
+# A new host must reach the others' etcd before it joins.
+- name: Load the changed firewall rules
+  ansible.builtin.meta: flush_handlers

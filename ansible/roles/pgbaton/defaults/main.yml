@@ -16,6 +16,7 @@ pgbaton_require_tls: "{{ pgbaton_tls and not pgbaton_take_over }}"
 pgbaton_take_over: false
 # Ansible validates these variables before the role has set pgbaton_local_hosts.
 pgbaton_etcd_hosts: "{{ (pgbaton_local_hosts | default([]))[:3] }}"
+pgbaton_accept_fragile_etcd: false
 pgbaton_kafka_hosts: "{{ (pgbaton_local_hosts | default([]))[:1] }}"
 pgbaton_pgpool: false
 pgbaton_pgpool_watchdog: false

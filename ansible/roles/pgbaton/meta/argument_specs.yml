@@ -76,6 +76,9 @@ argument_specs:
           inventory name.
         type: list
         elements: str
+      pgbaton_accept_fragile_etcd:
+        type: bool
+        description: Allows fewer than three etcd members, although the loss of one host then prevents failovers.
       pgbaton_kafka_hosts:
         description: The hosts that run a Kafka broker, one or three. The list may be empty, because failover works without Kafka.
         type: list

@@ -12,7 +12,7 @@
     content: "{{ pgbaton_secrets.authority | regex_search('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----') }}\n"
     mode: "0644"
 
-- name: Check whether the certificate is valid for another 30 days
+- name: Check whether the certificate is valid for another 120 days
   ansible.builtin.command:
     argv:
       - openssl
@@ -20,7 +20,7 @@
       - -CAfile
       - "{{ pgbaton_key.directory }}/authority.crt"
       - -attime
-      - "{{ now(utc=true).timestamp() | int + 30 * 24 * 3600 }}"
+      - "{{ now(utc=true).timestamp() | int + 120 * 24 * 3600 }}"
       - "{{ '-verify_ip' if pgbaton_host_address is regex('^[0-9.]+$') else '-verify_hostname' }}"
       - "{{ pgbaton_host_address }}"
       - "{{ pgbaton_key.directory }}/host.crt"
@@ -29,9 +29,14 @@
   failed_when: false
   check_mode: false
 
+# Only the host's certificate is monitored, so the gateway's must never expire first.
 - name: Create or renew the certificate
-  when: pgbaton_certificate_good.rc != 0
+  when: pgbaton_certificate_good.rc != 0 or pgbaton_renewed | default(false)
   block:
+    - name: Record the renewal
+      ansible.builtin.set_fact:
+        pgbaton_renewed: true
+
     - name: Generate a private key and a certificate signing request
       ansible.builtin.command:
         argv:
@@ -52,7 +57,7 @@
           - -ec
           - >-
             given=$(cat);
-            openssl x509 -req -days 800 -set_serial 0x$(openssl rand -hex 16)
+            openssl x509 -req -days 3650 -set_serial 0x$(openssl rand -hex 16)
             -in <(printf %s "$given") -CA <(printf %s "$given") -CAkey <(printf %s "$given")
             -extfile <(echo "subjectAltName=$1,{{ pgbaton_key.names }}")
           - sign

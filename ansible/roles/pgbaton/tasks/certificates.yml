@@ -5,14 +5,27 @@
     install_recommends: false
 
 # On Debian, servers read private keys through the group ssl-cert. etcd accepts only a certificate for localhost as that of a member.
-- name: Set up the certificates of the host and of its gateway
+- name: Set up the certificate of the host
   ansible.builtin.include_tasks: certificate.yml
-  loop:
-    - { directory: "{{ pgbaton_certificates }}", name: "{{ inventory_hostname }}", group: ssl-cert, names: "IP:127.0.0.1,DNS:localhost" }
-    - { directory: "{{ pgbaton_gateway_certificates }}", name: pgbaton-gateway, group: pgbaton-gateway, names: "IP:127.0.0.1" }
-  loop_control:
-    loop_var: pgbaton_key
-    label: "{{ pgbaton_key.name }}"
+  vars:
+    pgbaton_key: { directory: "{{ pgbaton_certificates }}", name: "{{ inventory_hostname }}", group: ssl-cert, names: "IP:127.0.0.1,DNS:localhost" }
+
+- name: Set up the certificate of the gateway
+  ansible.builtin.include_tasks: certificate.yml
+  vars:
+    pgbaton_key: { directory: "{{ pgbaton_gateway_certificates }}", name: pgbaton-gateway, group: pgbaton-gateway, names: "IP:127.0.0.1" }
+
+# etcd reads its files for each connection. The others cannot reload, and are restarted on one host at a time.
+- name: Make the running programs use the renewed certificates
+  ansible.builtin.shell: |
+    set -e
+    for unit in postgresql@{{ pgbaton_postgres_version }}-main pgbouncer patroni haproxy pgpool2; do
+        if systemctl is-active --quiet $unit; then systemctl reload $unit; fi
+    done
+    systemctl try-restart 'pgbackrest*.service' 'pgbaton-kafka*.service' 'pgbaton@*.service'
+  throttle: 1
+  changed_when: true
+  when: pgbaton_renewed | default(false) and pgbaton_there.stat.exists
 
 - name: Find the certificate and the key of a server that is taken over
   ansible.builtin.command:

@@ -36,13 +36,20 @@
   ansible.builtin.include_tasks: sites.yml
   when: pgbaton_two_sites
 
+- name: Check that etcd survives the loss of a host
+  ansible.builtin.assert:
+    that: pgbaton_etcd_hosts | unique | length >= 3 or pgbaton_accept_fragile_etcd | bool
+    fail_msg: >-
+      etcd would run only on {{ pgbaton_etcd_hosts | join(' and ') }}, so there would be no failover after the loss of one host.
+      Use three or more hosts for it, or set pgbaton_accept_fragile_etcd to true.
+    quiet: true
+
 # A new host learns from the others whether etcd and the database already exist.
 - name: Check that --limit selects whole sites
   ansible.builtin.assert:
     that: pgbaton_local_hosts | difference(ansible_play_hosts_all) | length == 0
     fail_msg: The hosts {{ pgbaton_local_hosts | join(', ') }} must be configured together. Omit --limit, or name all of them.
     quiet: true
-  any_errors_fatal: true
 
 - name: Check whether pgbaton is installed
   ansible.builtin.stat:
@@ -107,7 +114,17 @@
     name: pgbaton.cluster.written
   vars:
     written_path: "/etc/systemd/system/{{ item }}.service.d/restart.conf"
-    written_text: "# Written by Ansible.\n[Unit]\nStartLimitIntervalSec=0\n{{ '' if item == 'patroni' else '[Service]\nRestart=always\nRestartSec=1\n' }}"
+    written_text: |
+      # Written by Ansible.
+      [Unit]
+      StartLimitIntervalSec=0
+      {% if item != 'patroni' %}
+      [Service]
+      Restart=always
+      RestartSec=1
+      RestartSteps=5
+      RestartMaxDelaySec=10
+      {% endif %}
     written_notify: Reload systemd
   loop: "{{ pgbaton_units }}"
 

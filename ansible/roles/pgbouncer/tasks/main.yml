@@ -29,7 +29,7 @@
     mode: "0755"
 
 # PostgreSQL's runtime directory does not exist yet when PgBouncer starts at boot.
-- name: Give PgBouncer its own runtime directory and restart policy
+- name: Give PgBouncer its own runtime directory
   ansible.builtin.copy:
     dest: /etc/systemd/system/pgbouncer.service.d/pgbaton.conf
     content: |

@@ -21,7 +21,7 @@
     name: "postgresql-{{ pgbaton_postgres_version }}"
     install_recommends: false
 
-# Upgrading the package restarts the server, which on the primary would cause a failover.
+# Upgrading the package restarts the server, which must not happen on all hosts at once.
 - name: Hold the PostgreSQL package to prevent unplanned upgrades
   ansible.builtin.dpkg_selections:
     name: "postgresql-{{ pgbaton_postgres_version }}"

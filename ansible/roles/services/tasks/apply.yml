@@ -11,5 +11,4 @@
   delay: 5
   changed_when: services_applied.stdout is not search('unchanged|nothing differs')
   check_mode: false
-  any_errors_fatal: true
   when: inventory_hostname == services_applying

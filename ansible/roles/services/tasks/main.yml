@@ -119,6 +119,11 @@
   ansible.builtin.include_tasks: silence.yml
   when: pgbaton_take_over
 
+# pgbaton accepts a node's new address only from a server that it can identify there.
+- name: Set up the replacement of a declared node
+  ansible.builtin.include_tasks: replacement.yml
+  when: pgbaton_engine == 'streaming' and postgres_led and not postgres_has_data.stat.exists
+
 - name: Declare the cluster at each site
   ansible.builtin.include_tasks: apply.yml
   loop: "{{ services_one_per_site }}"

@@ -803,6 +803,7 @@ data:
     ignore_startup_parameters = extra_float_digits
     server_login_retry = 0.1
     server_connect_timeout = 2
+    server_lifetime = 30
     tcp_keepalive = 1
     tcp_keepidle = 30
     tcp_keepintvl = 10
