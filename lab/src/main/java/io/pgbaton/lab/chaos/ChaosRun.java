@@ -71,7 +71,7 @@ public final class ChaosRun {
                         && Faults.obstacle(FaultKind.DISK_FULL, lab).isEmpty()) {
                     lab.nodes().forEach(node -> SmallDisk.under(lab, node.name()));
                 }
-                LabAdoption.adopt(lab, "0s");
+                LabAdoption.adopt(lab, LabClusterFile.DEFAULT_BLOCK);
                 if (lab.plan().has(LabPlan.Extra.BUSY)) {
                     BusyLoad.prepare(lab);
                 }
@@ -119,6 +119,7 @@ public final class ChaosRun {
             }
             RoundResult result;
             try {
+                LabAdoption.acknowledgeFailovers(lab);
                 result = new Round(lab, i + 1, faults, earlierRounds, pendingStarts).run(publisher);
             } catch (RuntimeException e) {
                 failed(lab, i, e);

@@ -23,6 +23,7 @@ final class RefusalCheck {
                     "no-candidate",
                     "candidate-lost",
                     "promotion-slow",
+                    "on-hold",
                     "waiting-for-primary",
                     "waiting-for-replay");
 

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.cluster;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.host.Await;
@@ -115,6 +116,18 @@ public final class LabAdoption {
                         "--kafka=" + lab.names().in(lab.kafkaBootstrap())));
         command.addAll(List.of(arguments));
         return Commands.run(command.toArray(String[]::new));
+    }
+
+    /**
+     * Ends the hold that repeated failovers have set, as an operator would before the next fault.
+     */
+    public static void acknowledgeFailovers(Lab lab) {
+        if (new EtcdJsonClient(lab)
+                .get(Key.hold(LabClusterFile.CLUSTER))
+                .filter(hold -> hold.kind() == Hold.Kind.AFTER_FAILOVER)
+                .isPresent()) {
+            cli(lab, "--cluster=" + LabClusterFile.CLUSTER, "release", "--ack");
+        }
     }
 
     /** Returns the output of {@code pgbaton status}, whatever its exit status. */

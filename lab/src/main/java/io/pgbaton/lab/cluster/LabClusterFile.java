@@ -21,6 +21,9 @@ public final class LabClusterFile {
     /** The cluster's name. */
     public static final String CLUSTER = "orders";
 
+    /** The value of {@code blockAfter} that leaves the setting out. */
+    public static final String DEFAULT_BLOCK = "";
+
     private static final List<String> REGIONS =
             List.of("eu-west", "eu-north", "eu-south", "eu-east");
 
@@ -29,7 +32,8 @@ public final class LabClusterFile {
     /**
      * Writes the cluster file to the run directory.
      *
-     * @param blockAfter the minimum time between two automatic failovers, such as {@code 15m}
+     * @param blockAfter the minimum time between two automatic failovers, such as {@code 15m}, or
+     *     {@link #DEFAULT_BLOCK}
      */
     public static Path write(Lab lab, String blockAfter) {
         Path file = lab.run().folder().resolve("cluster.yaml");
@@ -49,7 +53,7 @@ public final class LabClusterFile {
                                         cluster.name(),
                                         cluster.nodes(),
                                         _ -> REGIONS.getFirst(),
-                                        "0s",
+                                        DEFAULT_BLOCK,
                                         "  pools:\n"
                                                 + pgbouncer(
                                                         lab,
@@ -188,7 +192,7 @@ public final class LabClusterFile {
             monitor: { user: %s, passwordFile: %s%s }
             replication: { user: %s, passFile: %s%s }
           durability: { synchronousStandbys: %d, shrinkAfter: 10s, whenShort: block }
-          failover: { mode: automatic, vantages: [a, b, c], blockAfter: %s }
+          failover: { mode: automatic, vantages: [a, b, c]%s }
         %s\
         """
                 .formatted(
@@ -204,7 +208,7 @@ public final class LabClusterFile {
                         secrets.passFile(),
                         tls.options(),
                         synchronousStandbys(nodes),
-                        blockAfter,
+                        blockAfter.isEmpty() ? "" : ", blockAfter: " + blockAfter,
                         more);
     }
 

@@ -62,7 +62,7 @@ public final class BenchCommand {
         Labs.requireNone();
         try (Lab lab = options.startTrained(0, bench.dnsDown() ? LabBuilder::names : _ -> {})) {
             lab.publish();
-            options.adopt(lab, "0s");
+            options.adopt(lab);
             bench.applySettings(lab);
             BenchSetup setup = bench.setup(lab, failure);
             setup.lines().forEach(Screen::show);

@@ -49,7 +49,7 @@ final class ComparisonCommand implements Callable<Integer> {
         Labs.requireNone();
         try (Lab lab = options.startTrained(0, builder -> builder.with(LabPlan.Extra.PATRONI))) {
             lab.publish();
-            options.adopt(lab, "0s");
+            options.adopt(lab);
             boolean succeeded = measure(lab, BenchedManager.PATRONI);
             if (succeeded) {
                 migrate(lab);

@@ -121,7 +121,7 @@ public final class DemoCommand implements Callable<Integer> {
         if (fromPatroni) {
             return new MigrationDemo(lab).run();
         }
-        options.adopt(lab, "15m");
+        options.adopt(lab);
         Screen.show(LabAdoption.cli(lab, "status"));
         Screen.print("waiting for the newly started JVMs to become idle");
         lab.settle(SETTLE_TIMEOUT);

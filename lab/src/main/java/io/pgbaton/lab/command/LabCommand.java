@@ -24,7 +24,7 @@ public final class LabCommand {
         Lab lab = options.start();
         try {
             lab.publish();
-            options.adopt(lab, "15m");
+            options.adopt(lab);
             lab.settle(SETTLE_TIMEOUT);
             lab.keep();
         } catch (RuntimeException e) {

@@ -4,6 +4,7 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabBuilder;
 import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.LabAdoption;
+import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.cluster.SwitchoverOrder;
 import io.pgbaton.lab.drill.BusyLoad;
 import io.pgbaton.lab.host.LabFailure;
@@ -263,11 +264,11 @@ final class LabOptions {
      * Puts the cluster under pgbaton's management, unless {@code --no-services} was given. A busy
      * lab then gets its data.
      */
-    void adopt(Lab lab, String blockAfter) {
+    void adopt(Lab lab) {
         if (!withoutServices) {
             long begin = System.nanoTime();
             Screen.print("pgbaton apply -f cluster.yaml");
-            LabAdoption.adopt(lab, blockAfter);
+            LabAdoption.adopt(lab, LabClusterFile.DEFAULT_BLOCK);
             Screen.print(
                     "the cluster was adopted after %.1f s"
                             .formatted((System.nanoTime() - begin) / 1e9));

@@ -12,7 +12,6 @@ import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.rest.FleetFailover;
 import io.pgbaton.lab.rest.IdleUsage;
 import io.pgbaton.lab.rest.RestMeasurement;
-import io.pgbaton.lab.server.ServiceKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +57,7 @@ final class RestCommand implements Callable<Integer> {
         Labs.requireNone();
         try (Lab lab = options.startTrained(1, RestCommand::makeRealistic)) {
             lab.publish();
-            options.adopt(lab, "0s");
+            options.adopt(lab);
             String services = BenchSetup.services(lab);
             Screen.show("services: " + services);
             List<RestResult> results = new ArrayList<>();
@@ -106,10 +105,7 @@ final class RestCommand implements Callable<Integer> {
         lab.with(LabPlan.Extra.TLS)
                 .with(LabPlan.Extra.TLS_TO_NODES)
                 .with(LabPlan.Extra.EQUAL_PRIORITIES)
-                .names()
-                .jvmOption(
-                        ServiceKind.FAILOVER_COORDINATOR,
-                        "-Dpgbaton.fleet.most=" + 2 * MAX_CLUSTERS);
+                .names();
     }
 
     /** Returns the requested number of clusters, including the lab's main one. */

@@ -44,7 +44,7 @@ final class RestoreBenchCommand implements Callable<Integer> {
         LabOptions options = LabOptions.busyLab();
         try (Lab lab = options.startWithoutTraining()) {
             lab.publish();
-            options.adopt(lab, "0s");
+            options.adopt(lab);
             Screen.print("taking a backup, and running pgbench until it has written 2 GB of WAL");
             RestoreComparison comparison = RestoreComparison.prepare(lab, WAL_BYTES);
             int cpus = Runtime.getRuntime().availableProcessors();

@@ -6,6 +6,7 @@ import io.pgbaton.lab.ClusterInspector;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
+import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
@@ -23,7 +24,7 @@ public final class Health {
     /**
      * Waits until every standby is a voter in the current quorum rule and no rule change is
      * pending. The nodes must agree: only the primary accepts writes, and all standbys stream from
-     * it.
+     * it. Ends the hold after repeated failovers.
      */
     public static void await(Lab lab) {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
@@ -37,6 +38,7 @@ public final class Health {
                                 .filter(topology -> isComplete(topology, standbys))
                                 .filter(topology -> serversMatch(lab, topology, standbys))
                                 .isPresent());
+        LabAdoption.acknowledgeFailovers(lab);
     }
 
     /**

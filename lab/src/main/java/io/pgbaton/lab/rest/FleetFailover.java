@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 /** Kills the primaries of all clusters at once. */
 public final class FleetFailover {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    /** The fleet budget lets a tenth of the clusters fail over each minute. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private FleetFailover() {}
