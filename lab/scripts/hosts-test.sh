@@ -200,7 +200,7 @@ case_upkeep() {
     step "checking that the playbook keeps manual changes"
     pgbaton hosts sh db2 sh -ec '
         sed "s/^    vantages:/    mode: manual\n&/" /etc/pgbaton/cluster.yaml >/root/mine.yaml
-        echo "  rejoin: { reclone: automatic }" >>/root/mine.yaml
+        echo "  rejoin: { reclone: ask }" >>/root/mine.yaml
         pgbaton apply --file /root/mine.yaml
         echo PGBATON_DRILL_FOLDER=/srv/drills >>/etc/pgbaton/pgbaton.env'
     playbook site
@@ -466,6 +466,8 @@ case_survivor() {
 . "$here/lab/scripts/hosts-test-volumes.sh"
 # shellcheck source=lab/scripts/hosts-test-watchdog.sh
 . "$here/lab/scripts/hosts-test-watchdog.sh"
+# shellcheck source=lab/scripts/hosts-test-year.sh
+. "$here/lab/scripts/hosts-test-year.sh"
 
 trap 'pgbaton hosts down' EXIT
 mkdir -p "$here/target"
@@ -474,6 +476,7 @@ for name in "$@"; do
     declare -F "case_$name" >/dev/null || die "hosts test: unknown case '$name'." "Cases: $(compgen -A function case_ | sed 's/^case_//' | xargs)"
     case $name in
     regions) pgbaton hosts up 3 80ms ;;
+    year*) pgbaton hosts up 3 subnets ;;
     sites*) pgbaton hosts up 5 ;;
     *) pgbaton hosts up 3 ;;
     esac

@@ -21,14 +21,15 @@ hosts() {
     up) hosts_up "${1:-3}" "${2-}" ;;
     down) hosts_down ;;
     add) hosts_add ;;
-    kill | start) "host_$command" "$(host_named "${1-}")" ;;
+    kill | start | reboot | poweroff) "host_$command" "$(host_named "${1-}")" ;;
+    move) host_renew "$(host_named "${1-}")" "${2:?hosts move: the new address is missing}" && hosts_inventory >"$hosts_folder/inventory.ini" && hosts_await ;;
     renew) hosts_renew "${@:-}" ;;
     sh) host_sh "$(host_named "${1-}")" "${@:2}" ;;
     run) hosts_run "$@" ;;
     status) hosts_each host_status ;;
     newer) hosts_newer ;;
     test) exec bash "$here/lab/scripts/hosts-test.sh" "$here" "$@" ;;
-    *) die "hosts: unknown command '$command'." "Commands: up [NUMBER [ROUNDTRIP]], add, down, status, test [CASE...], kill|start HOST, renew HOST..., sh HOST COMMAND, run COMMAND" ;;
+    *) die "hosts: unknown command '$command'." "Commands: up [NUMBER [ROUNDTRIP|subnets]], add, down, status, test [CASE...], kill|start|reboot|poweroff HOST, renew HOST..., move HOST ADDRESS, sh HOST COMMAND, run COMMAND" ;;
     esac
 }
 
@@ -49,8 +50,10 @@ hosts_can_boot() {
 }
 
 # hosts_up NUMBER [ROUNDTRIP]: boots the hosts. With a round-trip time such as 80ms, each host is in its own simulated region.
+# With "subnets" instead, each is in its own subnet, and packets to a host that is down are dropped without an answer.
 hosts_up() {
-    local count=$1 apart=${2-} i
+    local count=$1 apart=${2-} i subnet=0
+    [[ $apart != subnets ]] || apart='' subnet=i
     [[ $count =~ ^[1-9]$ ]] || die "hosts up $count: the number of hosts must be 1 to 9."
     [[ -z $apart || $apart =~ ^[1-9][0-9]{0,3}ms$ ]] || die "hosts up $count $apart: the round-trip time must be in milliseconds, such as 80ms."
     [[ ! -e $hosts_folder ]] || die "the hosts are already running." "Remove them: ./pgbaton hosts down"
@@ -68,7 +71,8 @@ hosts_up() {
     ip -n $hosts_network link set lo up
     [[ -z $apart ]] || hosts_part "${apart%ms}"
     for ((i = 1; i <= count; i++)); do
-        host_make "db$i" "10.77.0.1$i"
+        ((subnet == 0)) || hosts_subnet "$i"
+        host_make "db$i" "10.77.$((subnet)).1$i"
         host_start "db$i"
     done
     mkdir -p "$hosts_folder/collections/ansible_collections/pgbaton"
@@ -104,6 +108,14 @@ hosts_part() {
         sleep 0.1
     done
     die "the simulated link between the regions did not start." "See $hosts_folder/far.log"
+}
+
+hosts_subnet() {
+    : >"$hosts_folder/routed"
+    hosts_set all forwarding 1
+    hosts_set all send_redirects 0
+    hosts_set hosts send_redirects 0
+    ip -n $hosts_network address add "10.77.$1.1/24" dev hosts
 }
 
 hosts_set() { ip netns exec $hosts_network sh -c "echo $3 >/proc/sys/net/ipv4/conf/$1/$2"; }
@@ -182,10 +194,10 @@ hosts_inventory() {
         echo "$name ansible_host=$(<"$hosts_folder/$name/address")$([[ ! -e $hosts_folder/apart ]] || echo " region=$name")"
     done
     echo '[pgbaton:vars]'
-    # A shared address cannot move between regions.
+    # A shared address cannot move between regions or subnets.
     if [[ -e $hosts_folder/apart ]]; then
         echo "etcd_heartbeat=$(($(<"$hosts_folder/apart") * 5 / 4))"
-    else
+    elif [[ ! -e $hosts_folder/routed ]]; then
         echo 'pgbaton_shared_address=10.77.0.10/24'
     fi
     echo "pgbaton_backups={'repo1-path': '/srv/shared'}"
@@ -242,6 +254,10 @@ host_make() {
     ip -n "pgbaton-$name" link set lo up
     # Clear the ARP cache, because another host may have had this address.
     ip -n $hosts_network neighbour flush dev hosts
+    [[ -e $hosts_folder/routed ]] || return 0
+    ip -n "pgbaton-$name" route add 10.77.0.0/16 via "${2%.*}.1"
+    # With a permanent entry, the router never reports the host as unreachable.
+    ip -n $hosts_network neighbour replace "$2" dev hosts lladdr "$(ip netns exec "pgbaton-$name" cat /sys/class/net/eth0/address)"
 }
 
 # Connects a host through the delaying device. Proxy ARP answers for the other hosts, so that its packets to them are routed there.
@@ -262,6 +278,7 @@ host_start() {
     local name=$1 cgroup
     cgroup=$(host_cgroup "$name")
     ! grep -q 'populated 1' "$cgroup/cgroup.events" 2>/dev/null || return 0
+    [[ ! -e $hosts_folder/routed ]] || ip -n $hosts_network link set "$name" master hosts
     # Recreate the cgroup: one that was killed may also kill the next process started in it.
     find "$cgroup" -depth -type d -delete 2>/dev/null || :
     mkdir -p "$cgroup"
@@ -275,15 +292,29 @@ host_start() {
 
 # Kills all processes of a host at once, like a power failure.
 host_kill() {
+    [[ ! -e $hosts_folder/routed ]] || ip -n $hosts_network link set "$1" nomaster
     echo 1 >"$(host_cgroup "$1")/cgroup.kill"
     # The host's network namespace survives, and would keep answering for a shared address.
     ip -n "pgbaton-$1" -4 address flush dev eth0 secondary
 }
 
-# Replaces a host with a freshly installed one that has the same name and address.
+# Shuts a host down in an orderly way.
+host_poweroff() {
+    host_sh "$1" systemctl poweroff || :
+    while grep -q 'populated 1' "$(host_cgroup "$1")/cgroup.events"; do sleep 0.05; done
+    host_kill "$1"
+}
+
+host_reboot() {
+    host_poweroff "$1"
+    host_start "$1"
+    hosts_await "$1"
+}
+
+# host_renew HOST [ADDRESS]: replaces a host with a freshly installed one that has the same name, and by default the same address.
 host_renew() {
     local home=$hosts_folder/$1 address
-    address=$(<"$home/address")
+    address=${2-$(<"$home/address")}
     host_end "$1"
     rm -rf --one-file-system -- "$home"
     host_make "$1" "$address"
@@ -314,7 +345,7 @@ host_status() {
 
 hosts_await() {
     local name tries
-    for name in $(hosts_names); do
+    for name in ${1:-$(hosts_names)}; do
         for ((tries = 0; tries < 300; tries++)); do
             # shellcheck disable=SC2310 # fails until the host has booted
             ! (host_sh "$name" systemctl --quiet is-active ssh) 2>/dev/null || continue 2

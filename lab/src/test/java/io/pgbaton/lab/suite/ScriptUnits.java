@@ -37,14 +37,26 @@ final class ScriptUnits {
     /** The subjects of those cases on booted hosts that do not belong to {@code playbook}. */
     private static final Map<String, String> HOSTS_SUBJECTS =
             Map.of(
-                    "site", "packaging",
-                    "patroni", "patroni",
-                    "watchdog", "pgpool",
-                    "volumes", "rejoin",
-                    "recovery", "playbook-recovery",
-                    "survivor", "playbook-recovery",
-                    "sites", "playbook-sites",
-                    "sites-upkeep", "playbook-sites");
+                    "site",
+                    "packaging",
+                    "patroni",
+                    "patroni",
+                    "watchdog",
+                    "pgpool",
+                    "volumes",
+                    "rejoin",
+                    "recovery",
+                    "playbook-recovery",
+                    "survivor",
+                    "playbook-recovery",
+                    "year",
+                    "year",
+                    "year-patroni",
+                    "patroni",
+                    "sites",
+                    "playbook-sites",
+                    "sites-upkeep",
+                    "playbook-sites");
 
     private ScriptUnits() {}
 
@@ -83,7 +95,8 @@ final class ScriptUnits {
                         "hosts-test.sh",
                         "hosts-test-sites.sh",
                         "hosts-test-volumes.sh",
-                        "hosts-test-watchdog.sh")
+                        "hosts-test-watchdog.sh",
+                        "hosts-test-year.sh")
                 .map(name -> TextFiles.read(checkout.resolve("lab/scripts").resolve(name)))
                 .flatMap(script -> HOSTS_CASE.matcher(script).results())
                 .forEach(found -> units.add(hosts(found.group(1))));

@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# year-clients.sh DIRECTORY NAME=URI...: runs the clients of the case "year" until DIRECTORY/running is deleted. The client "busy" is
+# pgbench. Each other one inserts a row every 20 ms, and reconnects after an error. Its log has a line for each of these events:
+#   written ID TIME      a row was acknowledged
+#   failed MESSAGE       a statement failed
+#   refused MESSAGE      a connection attempt failed
+set -u
+folder=$1
+shift
+
+write() {
+    local errors=$folder/$1.errors
+    while :; do
+        psql --no-psqlrc --quiet --tuples-only --no-align --field-separator=' ' --set=ON_ERROR_STOP=1 "$2" 2>"$errors" <<'END'
+\warn connected
+insert into written default values returning 'written', id, extract(epoch from clock_timestamp()) \watch 0.02
+END
+        if grep -qx connected "$errors"; then printf 'failed'; else printf 'refused'; fi
+        echo " $(date +%T.%3N) $(tr '\n' ' ' <"$errors")"
+        sleep 0.1
+    done
+}
+
+# pgbench does not reconnect, so it is started again regularly.
+keep_busy() {
+    while :; do /usr/lib/postgresql/17/bin/pgbench --no-vacuum --client=8 --time=20 "$2" 2>&1 || sleep 1; done
+}
+
+set -m
+for client; do
+    name=${client%%=*}
+    "$([[ $name == busy ]] && echo keep_busy || echo write)" "$name" "${client#*=}" >>"$folder/$name.log" &
+done
+while [[ -e $folder/running ]]; do sleep 0.5; done
+for job in $(jobs -p); do kill -- "-$job"; done
