@@ -38,6 +38,12 @@
         tasks_from: restrict
       when: pgbaton_pool_admits_all
 
+    - name: Open the pools of new hosts
+      ansible.builtin.include_role:
+        name: pgbaton.cluster.pgbouncer
+        tasks_from: configure
+      when: pgbouncer_opens_last
+
     - name: Print the connection strings for clients
       vars:
         site_login: "postgresql://{{ 'USER' if pgbaton_take_over else pgbaton_owner }}:PASSWORD@"

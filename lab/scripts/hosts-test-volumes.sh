@@ -46,7 +46,7 @@ has_rejoined() {
 replace_rewind() { on "$1" "[ -e $rewind.real ] || mv $rewind $rewind.real; install /dev/stdin $rewind" <<<"#!/bin/sh"$'\n'"$2"; }
 
 case_volumes() {
-    local few='{"pgbaton_backups": {}, "pgbaton_shared_address": "", "pgbaton_kafka_hosts": []}' name prepare="pgbaton node prepare --node=db3 --data=$data --bin=${rewind%/*}"
+    local few='{"pgbaton_backups": {}, "pgbaton_shared_address": "", "pgbaton_kafka_hosts": []}' name
     make_cluster
     step "moving the WAL and a tablespace to the roots of volumes, and adding read-only files and links"
     for name in db1 db2 db3; do on "$name" 'install -d -o postgres /srv/space; install -d -m 700 /srv/space/lost+found'; done
@@ -70,11 +70,9 @@ case_volumes() {
 
     step "recloning an old primary whose rewind fails, first with a tablespace that it cannot write"
     replace_rewind db3 'echo need to copy; exit 1'
+    on db3 'install -d -m 700 /srv/wal/lost+found /srv/wal/lost+found/1 /srv/space/lost+found /srv/space/lost+found/1; chown root /srv/space'
     await "a switchover succeeds" on db1 'pgbaton switchover --to db1'
-    await "db3 has given up" on db3 'systemctl is-failed postgresql@17-main'
-    on db3 "install -d -m 700 /srv/wal/lost+found /srv/wal/lost+found/1 /srv/space/lost+found /srv/space/lost+found/1; chown root /srv/space
-        ! $prepare --reclone || exit; test -e $data.pgbaton-work/PG_VERSION" >"$log" 2>&1 && grep -q 'cannot write to /srv/space' "$log" ||
-        fail "the clone was not refused before the data was deleted"
-    on db3 "chown postgres /srv/space; $prepare --reclone; systemctl start postgresql@17-main" >"$log" 2>&1 || fail "db3 was not recloned"
+    await "the clone is refused" on db3 "journalctl --unit=postgresql@17-main | grep 'cannot write to /srv/space'"
+    on db3 "test -e $data.pgbaton-work/PG_VERSION; chown postgres /srv/space" >"$log" 2>&1 || fail "the data was deleted before the clone was refused"
     has_rejoined db3 recloned
 }

@@ -41,7 +41,7 @@ install_for_a_year() {
 start_clients() {
     local uri name all
     uri=$(<"$hosts/printed")
-    all=("app=$uri" "second=${uri/app:/second:}")
+    all=("app=$uri" "second=${uri/app:/second:}" "new=$uri")
     for name in db1 db2 db3; do all+=("$name=${uri%%@*}@$(<"$hosts/$name/address"):6432/${uri##*/}"); done
     ((scale == 0)) || all+=("busy=$uri")
     mkdir -p "$clients"
@@ -86,10 +86,10 @@ count() { since_job "${@:2}" | grep -c "^$1" || :; }
 job() {
     local name began=$SECONDS
     step "$1"
-    for name in app second db1 db2 db3; do wc -l <"$clients/$name.log" >"$clients/$name.begin"; done
+    for name in app second new db1 db2 db3; do wc -l <"$clients/$name.log" >"$clients/$name.begin"; done
     "${@:3}"
     settle
-    echo "| $1 | $2 | $(longest_gap app second) s | $(count failed app second) | $((SECONDS - began)) s |" | tee -a "$figures" >&2
+    echo "| $1 | $2 | $(longest_gap app second) s | $(count failed app second) | $(count refused new) | $((SECONDS - began)) s |" | tee -a "$figures" >&2
 }
 
 # unnoticed CLIENT...: under pgbaton's own engine, these clients must have had no error.
@@ -126,6 +126,12 @@ stop_primary() {
     await "pgbaton reports that $old is down" reports db2 "$old"
     must "$old" "! systemctl is-active $unit"
     planned none must "$old" "systemctl start $unit"
+}
+
+stop_with_pg_ctl() {
+    must "$1" "su postgres -c '${rewind%/*}/pg_ctl stop --pgdata=$data'"
+    await "the unit has ended without a restart" on "$1" "systemctl show --value --property=SubState $unit | grep -xE 'dead|failed'"
+    must "$1" "systemctl start $unit"
 }
 
 # reports HOST TEXT: succeeds if an alert has this text.
@@ -222,7 +228,8 @@ age_certificates() {
     local name
     sed -n 's/^  authority: "\(.*\)"/\1/; T; s/\\n/\n/gp' "$hosts/pgbaton-secrets.yml" >"$hosts/authority.pem"
     for name in db1 db2 db3; do
-        on "$name" 'cat /etc/pgbaton/tls/host.crt' | openssl x509 -CA "$hosts/authority.pem" -days 60 >"$hosts/aged.crt" 2>"$log"
+        on "$name" 'cd /etc/pgbaton/tls; openssl x509 -x509toreq -copy_extensions copy -in host.crt -key host.key' |
+            openssl x509 -req -copy_extensions copy -CA "$hosts/authority.pem" -days 60 >"$hosts/aged.crt" 2>"$log" || fail "no certificate was signed"
         on "$name" "cat >/etc/pgbaton/tls/host.crt; systemctl reload $unit pgbouncer" <"$hosts/aged.crt"
     done
     await "an alert reports the certificates" reports db2 'certificate that expires'
@@ -245,15 +252,19 @@ renew_certificates() {
 
 # The host has the primary and Kafka. Its failover can be the third within 15 minutes, which it would not be in a real year.
 replace_first_host() {
+    local name
     [[ $(primary db2) == db1 ]] || must db2 'pgbaton switchover --to db1'
     settle
     lose_power db1
     must db2 'pgbaton release --ack'
     pgbaton hosts move db1 "$1"
+    for name in app second db2 db3; do wc -l <"$clients/$name.log" >"$clients/$name.replacing"; done
     site
-    unnoticed db2 db3
-    must db1 'pgbaton hold --reason replaced; pgbaton release'
-    await "events reach the new Kafka" on db2 'timeout 30 pgbaton events --since 1h | grep -m 1 .'
+    settle
+    for name in app second db2 db3; do
+        ! tail -n "+$(<"$clients/$name.replacing")" "$clients/$name.log" | grep -v '^written' >"$log" || fail "the replacement has disturbed the client $name"
+    done
+    await "events reach the new Kafka" on db2 'timeout 30 pgbaton events --since 1h | grep -m 1 db1'
 }
 
 verify_writes() {
@@ -264,7 +275,7 @@ verify_writes() {
 
 begin_figures() {
     figures=$here/target/$1.md
-    printf '%s\n' '| job | commands | longest write gap | failed statements | until full strength |' '| --- | --- | --- | --- | --- |' >"$figures"
+    printf '%s\n' '| job | commands | longest write gap | failed statements | failed logins | until full strength |' '| --- | --- | --- | --- | --- | --- |' >"$figures"
 }
 
 # The settings of "lab up --busy", which take effect at the next restart.
@@ -290,6 +301,7 @@ case_year() {
     job "the primary's host loses power" none lose_power_briefly "$(primary db2)"
     job 'restart the primary' '`systemctl restart postgresql`' on_primary 'systemctl restart postgresql'
     job 'stop the primary, and start it later' '`systemctl stop`, `start`' stop_primary
+    job 'stop a standby with pg_ctl, and start it later' '`pg_ctl stop`, `systemctl start`' stop_with_pg_ctl "$(a_standby)"
     job "update the primary's package" '`apt-get install`' on_primary 'apt-get install --yes --reinstall --allow-change-held-packages postgresql-17'
     job 'a standby crashes' none crash "$(a_standby)" "$unit"
     job 'etcd crashes' none crash "$(primary db2)" etcd
@@ -299,8 +311,22 @@ case_year() {
     job 'a rewind fails' none fail_to_rewind
     job 'add a column' '`ALTER TABLE`' change_schema
     job 'shut down all hosts, and start them' '`poweroff`' shut_down_all
+    verify_writes
+}
+
+# The jobs that run the playbook, which takes long while the database is busy.
+case_year-site() {
+    local engine=streaming
+    install_for_a_year
+    make_busy
+    begin_figures year-site
+    start_clients
     job 'renew the certificates' '`site`' renew_certificates
     job 'lose the first host, and replace it at a new address' '`site`' replace_first_host 10.77.1.21
+    # The applications get the string that the playbook has just printed.
+    stop_clients
+    start_clients
+    job 'the same, at its old address' '`site`' replace_first_host 10.77.1.21
     verify_writes
 }
 

@@ -79,7 +79,7 @@
     written_text: "{{ lookup('ansible.builtin.template', 'pgbouncer.ini.j2') }}"
     written_owner: postgres
     written_mode: "0640"
-    written_notify: "{{ 'Restart PgBouncer' if pgbouncer_folder is changed or pgbaton_pool_admits_all else 'Reload PgBouncer' }}"
+    written_notify: "{{ 'Restart PgBouncer' if pgbouncer_earlier_hosts.rc != 0 or pgbaton_pool_admits_all else 'Reload PgBouncer' }}"
 
 - name: Start PgBouncer, and the service that copies pg_hba.conf
   ansible.builtin.systemd_service:

@@ -12,7 +12,6 @@
     owner: pgbaton
     group: postgres
     mode: "0755"
-  register: pgbouncer_folder
 
 - name: Create an empty PgBouncer database list if there is none
   ansible.builtin.copy:
@@ -41,7 +40,14 @@
     mode: "0644"
   notify: Restart PgBouncer
 
+# A client that a pool rejects does not try the next address, so a new host of a running cluster opens its pool last.
+- name: Determine whether this host joins a running cluster
+  ansible.builtin.set_fact:
+    pgbouncer_opens_last: >-
+      {{ pgbaton_engine == 'streaming' and not postgres_has_data.stat.exists
+      and pgbaton_local_hosts | map('extract', hostvars) | selectattr('postgres_asks.stat.exists', 'true') | list | length > 0 }}
+
 # An earlier installation is changed in restrict.yml, once its pools have the database postgres.
 - name: Configure and start PgBouncer
   ansible.builtin.include_tasks: configure.yml
-  when: not pgbaton_pool_admits_all
+  when: not pgbaton_pool_admits_all and not pgbouncer_opens_last

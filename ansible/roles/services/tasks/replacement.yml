@@ -9,7 +9,7 @@
 - name: Clone the primary before the node's address is changed
   when:
     - services_status.stdout | default('') is match('{')
-    - inventory_hostname in (services_status.stdout | from_json).nodes | default([]) | map(attribute='name')
+    - inventory_hostname in (services_status.stdout | from_json).nodes | default([]) | map(attribute='node')
   block:
     - name: Add pgbaton node prepare to the replacement's unit
       ansible.builtin.include_tasks: prepare.yml

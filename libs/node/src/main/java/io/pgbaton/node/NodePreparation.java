@@ -66,7 +66,9 @@ public final class NodePreparation {
                     new PreparationLoop(context, store, directory, options, this::reportProgress)
                             .prepare();
             if (end.exitStatus == 0) {
-                boolean withEtcd = end == PreparationLoop.End.START;
+                // The data of an interrupted clone may have been replaced in another way.
+new ReplacementFlag(directory.paths().work()).remove();
+boolean withEtcd = end == PreparationLoop.End.START;
                 StartParameters parameters =
                         new StartParameters(directory, options.newBinaries(), this::reportProgress);
                 parameters.keepLimitsOfStandbys(
