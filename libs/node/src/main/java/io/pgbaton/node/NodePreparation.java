@@ -67,8 +67,8 @@ public final class NodePreparation {
                             .prepare();
             if (end.exitStatus == 0) {
                 // The data of an interrupted clone may have been replaced in another way.
-new ReplacementFlag(directory.paths().work()).remove();
-boolean withEtcd = end == PreparationLoop.End.START;
+                new ReplacementFlag(directory.paths().work()).remove();
+                boolean withEtcd = end == PreparationLoop.End.START;
                 StartParameters parameters =
                         new StartParameters(directory, options.newBinaries(), this::reportProgress);
                 parameters.keepLimitsOfStandbys(
