@@ -110,7 +110,7 @@ class ForecastPropertyTest {
         boolean replaced =
                 judgement.verdict().allowsFailover()
                         && vetoes(dead)
-                                .firstVetoOrHold(
+                                .firstVeto(
                                         topology, judgement, dead.evidence(), Duration.ofDays(1))
                                 .isEmpty();
 

@@ -36,29 +36,18 @@ final class ScriptUnits {
 
     /** The subjects of those cases on booted hosts that do not belong to {@code playbook}. */
     private static final Map<String, String> HOSTS_SUBJECTS =
-            Map.of(
-                    "site",
-                    "packaging",
-                    "patroni",
-                    "patroni",
-                    "watchdog",
-                    "pgpool",
-                    "volumes",
-                    "rejoin",
-                    "recovery",
-                    "playbook-recovery",
-                    "survivor",
-                    "playbook-recovery",
-                    "year",
-                    "year",
-                    "year-site",
-                    "year-site",
-                    "year-patroni",
-                    "year",
-                    "sites",
-                    "playbook-sites",
-                    "sites-upkeep",
-                    "playbook-sites");
+            Map.ofEntries(
+                    Map.entry("site", "packaging"),
+                    Map.entry("patroni", "patroni"),
+                    Map.entry("watchdog", "pgpool"),
+                    Map.entry("volumes", "rejoin"),
+                    Map.entry("recovery", "playbook-recovery"),
+                    Map.entry("survivor", "playbook-recovery"),
+                    Map.entry("year", "year"),
+                    Map.entry("year-site", "year-site"),
+                    Map.entry("year-patroni", "year"),
+                    Map.entry("sites", "playbook-sites"),
+                    Map.entry("sites-upkeep", "playbook-sites"));
 
     private ScriptUnits() {}
 
