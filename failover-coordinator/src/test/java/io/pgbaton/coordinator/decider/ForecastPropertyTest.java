@@ -110,8 +110,7 @@ class ForecastPropertyTest {
         boolean replaced =
                 judgement.verdict().allowsFailover()
                         && vetoes(dead)
-                                .firstVeto(
-                                        topology, judgement, dead.evidence(), Duration.ofDays(1))
+                                .firstVeto(topology, judgement, dead.evidence(), Duration.ofDays(1))
                                 .isEmpty();
 
         // When

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;
@@ -73,7 +74,8 @@ class KubernetesClientsTest {
     /** The test's short read timeout can end the first requests of a JVM that is short of CPU. */
     private SharedIndexInformer<Pod> start(KubernetesClient client) {
         return await().atMost(Duration.ofMinutes(1))
-                .ignoreException(KubernetesClientException.class)
+                .ignoreExceptionsMatching(e ->
+                        e instanceof KubernetesClientException || e instanceof HttpClosedException)
                 .until(
                         () -> {
                             listings.set(0);

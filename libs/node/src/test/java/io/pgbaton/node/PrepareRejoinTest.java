@@ -61,6 +61,8 @@ class PrepareRejoinTest {
             """;
 
     @TempDir private Path directory;
+    private static final String ASKING = Samples.YAML + "  rejoin: { reclone: ask }\n";
+
     private final TestHost host = new TestHost();
     private ScriptedPrograms programs;
     private Path data;
@@ -68,7 +70,7 @@ class PrepareRejoinTest {
     @BeforeEach
     void anOldPrimary() throws IOException {
         host.store
-                .put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW))
+                .put(Key.spec("orders"), new StoredSpec(ASKING, "ann", Samples.NOW))
                 .put(Key.topology("orders"), Samples.topology())
                 .put(Key.epoch("orders", SECOND), Samples.epochs().getLast());
         host.whileWaiting =
@@ -126,6 +128,29 @@ class PrepareRejoinTest {
 
         // Then
         assertRejoined(exit, Rejoin.How.RECLONED, "rewind", "slot", "backup");
+    }
+
+    @Test
+    void shouldRecloneByDefaultIfTheRewindFails() throws IOException {
+        // Given
+        host.store.put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW));
+        programs.define("pg_rewind", DAMAGING_REWIND);
+
+        // Then
+        assertRejoined(prepare(false), Rejoin.How.RECLONED, "rewind", "slot", "backup");
+    }
+
+    @Test
+    void shouldKeepDataThatMayHaveTheOnlyCopyOfACommit() {
+        // Given
+        String degrading = Samples.YAML + "  durability: { whenShort: degrade }\n";
+        host.store.put(Key.spec("orders"), new StoredSpec(degrading, "ann", Samples.NOW));
+        programs.define("pg_rewind", DAMAGING_REWIND);
+
+        // Then
+        assertThat(prepare(false)).isEqualTo(1);
+        assertThat(host.messages()).contains("only copy of acknowledged commits");
+        assertThat(directory.resolve("data.pgbaton-work/base/table")).hasContent("own");
     }
 
     @Test

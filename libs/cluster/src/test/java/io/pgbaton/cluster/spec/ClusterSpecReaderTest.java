@@ -37,11 +37,11 @@ class ClusterSpecReaderTest {
                                 Duration.ofMillis(50),
                                 Duration.ofSeconds(3),
                                 Duration.ofSeconds(5),
-                                Duration.ofMinutes(15),
+                                null,
                                 1 << 20));
         assertThat(spec.fence()).isNull();
         assertThat(spec.restart()).isNull();
-        assertThat(spec.rejoin().reclone()).isEqualTo(ClusterSpec.Reclone.ASK);
+        assertThat(spec.rejoin().reclone()).isNull();
         assertThat(spec.pools()).isEmpty();
     }
 

@@ -63,8 +63,7 @@ public record ReclonePolicy(ClusterSpec spec, Collection<EpochRecord> epochs) {
      * The rule at the time of a failure is not recorded, only the one with which its epoch began.
      */
     private boolean mayHaveBeenAsynchronous(Journal journal) {
-        return spec.durability().synchronousStandbys() == 0
-                || spec.durability().whenShort() == ClusterSpec.WhenShort.DEGRADE
+        return spec.durability().whenShort() == ClusterSpec.WhenShort.DEGRADE
                 || epochs.stream()
                         .filter(record -> record.epoch().compareTo(journal.epoch()) <= 0)
                         .flatMap(record -> Stream.ofNullable(record.rule()))

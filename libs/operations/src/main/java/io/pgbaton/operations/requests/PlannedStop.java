@@ -46,7 +46,6 @@ public sealed interface PlannedStop {
             return new StopNow("an in-place restore is running");
         }
         if (spec.durability().whenShort() == ClusterSpec.WhenShort.BLOCK
-                && spec.durability().synchronousStandbys() > 0
                 && spec.nodes().stream().filter(ClusterSpec.Node::promotable).count() <= 2) {
             return new StopNow("a new primary would have no standby to acknowledge its commits");
         }

@@ -252,14 +252,14 @@ class ReadinessTest {
     @Test
     void shouldReportACertificateBeforeItExpires() {
         // Given
-        Instant end = NOW.plus(Duration.ofDays(14));
+        Instant end = NOW.plus(Duration.ofDays(90));
         put(1, Fit.node(1).certified(end));
         put(2, Fit.node(2).certified(end.minusSeconds(1)));
 
         // Then
         assertThat(readiness().isCritical()).isFalse();
         assertThat(readiness().messages())
-                .containsExactly("pg2: has a TLS certificate that expires on 2026-12-15; renew it");
+                .containsExactly("pg2: has a TLS certificate that expires on 2027-03-01; renew it");
     }
 
     @Test

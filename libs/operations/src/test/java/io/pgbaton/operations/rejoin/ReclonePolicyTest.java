@@ -35,10 +35,9 @@ class ReclonePolicyTest {
                 "''                                   | FAILOVER   | unconfirmed | 3 | false",
                 "''                                   | FAILOVER   | ordered     | 0 | false",
                 "''                                   | FAILOVER   | ordered     | 4 | true",
-                "durability: { whenShort: degrade }     | FAILOVER   | own         | 3 | false",
-                "durability: { synchronousStandbys: 0 } | FAILOVER   | own         | 3 | false",
-                "durability: { synchronousStandbys: 0 } | FAILOVER   | own         | 4 | true",
-                "durability: { synchronousStandbys: 0 } | SWITCHOVER | own         | 3 | true"
+                "durability: { whenShort: degrade }   | FAILOVER   | own         | 3 | false",
+                "durability: { whenShort: degrade }   | FAILOVER   | own         | 4 | true",
+                "durability: { whenShort: degrade }   | SWITCHOVER | own         | 3 | true"
             })
     void shouldRecloneOnlyDataThatCannotBeTheOnlyCopy(
             String setting, Journal.Kind kind, String step, int timeline, boolean allowed) {

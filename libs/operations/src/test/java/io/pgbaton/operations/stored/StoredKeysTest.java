@@ -145,10 +145,12 @@ class StoredKeysTest {
         // When
         ClusterSpec spec = DeclaredFile.of(etcd, expected.name()).read().orElseThrow();
 
-        // Then: only the defaults of new keys are added, and TLS is tried first instead of second.
+        // Then: only the defaults of new keys are added, and three defaults have changed.
         assertThat(expected.differences(SpecValues.of(spec).toString()))
                 .allMatch(difference ->
                         difference.contains(": absent -> ")
+                                || difference.equals("/failover/blockAfter: \"15m\" -> absent")
+                                || difference.equals("/rejoin/reclone: \"ask\" -> absent")
                                 || difference.endsWith(
                                         "/encryption/mode: \"allow\" -> \"prefer\""));
     }
