@@ -24,9 +24,9 @@ class AuthorityTest {
     private final Map<String, String> files = authority.issue(NODES, Map.of(), NOW);
 
     @Test
-    void shouldKeepACertificateUntilThreeMonthsBeforeItExpires() {
+    void shouldKeepACertificateUntilFourMonthsBeforeItExpires() {
         Authority restored = Authority.of(authority.files(), days(700));
-        assertThat(restored.issue(NODES, files, days(700))).isEqualTo(files);
+        assertThat(restored.issue(NODES, files, days(670))).isEqualTo(files);
         assertThat(certificate(restored.issue(NODES, files, days(720))).getNotAfter().toInstant())
                 .isEqualTo(days(1520));
     }
