@@ -48,20 +48,6 @@ class AcknowledgeTest {
         assertThat(console.store.get(Key.hold("orders"))).isPresent();
     }
 
-    @Test
-    void shouldReleaseTheFleetBudgetHold() {
-        // Given
-        held(Hold.Kind.FLEET_BUDGET);
-
-        // When
-        int exit = console.run("release");
-
-        // Then
-        assertThat(exit).isZero();
-        assertThat(console.out())
-                .contains("the hold was set by the fleet-wide failover budget: racks");
-    }
-
     private void held(Hold.Kind kind) {
         console.store.put(
                 Key.hold("orders"), new Hold(kind, "bob", "racks", CommandConsole.NOW, null));

@@ -23,7 +23,6 @@ final class RefusalCheck {
                     "no-candidate",
                     "candidate-lost",
                     "promotion-slow",
-                    "on-hold",
                     "waiting-for-primary",
                     "waiting-for-replay");
 

@@ -133,7 +133,7 @@ final class Round {
             Topology after = watch.topology();
             Optional<HistoryJudgement> judgement = judge(history, load, after);
             List<Refusal> refusals = watch.refusals();
-            violations.addAll(RefusalCheck.check(refusals, broken));
+            violations.addAll(RefusalCheck.check(withoutOwnHold(refusals, before), broken));
             checkNeedlessFailover(before, after, faultsEnded[0]);
             return new RoundResult(
                     number,
@@ -150,6 +150,13 @@ final class Round {
                     violations,
                     directory);
         }
+    }
+
+    /** A failover in this round can set the hold, which then rightly refuses the next one. */
+    private static List<Refusal> withoutOwnHold(List<Refusal> refusals, Topology before) {
+        return refusals.stream()
+                .filter(one -> !one.veto().equals("on-hold") || one.epoch().equals(before.epoch()))
+                .toList();
     }
 
     private String decider() {

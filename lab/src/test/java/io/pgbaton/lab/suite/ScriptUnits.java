@@ -45,7 +45,7 @@ final class ScriptUnits {
                     Map.entry("survivor", "playbook-recovery"),
                     Map.entry("year", "year"),
                     Map.entry("year-site", "year-site"),
-                    Map.entry("year-patroni", "year"),
+                    Map.entry("year-patroni", "year-patroni"),
                     Map.entry("sites", "playbook-sites"),
                     Map.entry("sites-upkeep", "playbook-sites"));
 
